@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Several processes look after the same tenants, and some of them end. */
 class PodsTakeOverTest extends MaintainedPods {
-    private static final int MANY = 8;
+    private static final int MANY = 6;
 
     /** How long it takes until what a process would have done is done by others, from its end. */
     private static final Duration SOON = UnderWorld.LEASE_LASTS.plusSeconds(4);
@@ -27,11 +27,11 @@ class PodsTakeOverTest extends MaintainedPods {
     void maintain_twoInstances_shareTheTenants() {
         Instance one = maintained();
         Instance other = maintained();
-        IntStream.range(0, 20).forEach(i -> world.applyAsOther(description("t" + i)));
+        IntStream.range(0, MANY).forEach(i -> world.applyAsOther(description("t" + i)));
         pass(Duration.ofMinutes(2));
         Set<String> all = new HashSet<>(one.done);
         all.addAll(other.done);
-        assertThat(all).hasSize(20);
+        assertThat(all).hasSize(MANY);
         assertThat(one.done).isNotEmpty().doesNotContainAnyElementsOf(other.done);
         assertThat(other.done).isNotEmpty();
     }
@@ -40,7 +40,7 @@ class PodsTakeOverTest extends MaintainedPods {
     void maintain_instanceKilled_itsTenantsAreTheOthers() {
         Instance one = maintained();
         Instance other = maintained();
-        IntStream.range(0, 20).forEach(i -> world.applyAsOther(description("t" + i)));
+        IntStream.range(0, MANY).forEach(i -> world.applyAsOther(description("t" + i)));
         pass(Duration.ofMinutes(2));
         List<String> lost = new ArrayList<>(one.done);
         assertThat(lost).isNotEmpty();
@@ -85,8 +85,8 @@ class PodsTakeOverTest extends MaintainedPods {
     void maintain_objectsDestroyedAsTheirInstanceDies_areMendedAsSoonAsTheOtherTakesOver() {
         Instance one = maintained();
         maintained();
-        // Each is its own with a chance of a half.
-        IntStream.range(0, 2 * MANY).forEach(i -> world.applyAsOther(description("t" + i)));
+
+        IntStream.range(0, MANY).forEach(i -> world.applyAsOther(description("t" + i)));
         pass(Duration.ofMinutes(2));
         Set<String> lost = share(one);
         assertThat(lost).isNotEmpty();

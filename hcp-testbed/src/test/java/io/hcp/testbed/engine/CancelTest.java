@@ -34,6 +34,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cancelled at any moment, an operation leaves a tenant that says what is left to do, and that can be gone on with. */
 class CancelTest {
+    /** {@link HistoriesProof} tries every call. */
+    private static final int STRIDE = 5;
+
     private static final TenantControlPlane KEPT =
             ACME.withLifecycle(lifecycle -> lifecycle.deletionPolicy(DeletionPolicy.RETAIN));
 
@@ -84,11 +87,15 @@ class CancelTest {
 
     @ParameterizedTest
     @EnumSource(Work.class)
-    void cancel_atEveryCall_isDescribedAndCanBeGoneOnWith(Work work) {
+    void cancel_atACall_isDescribedAndCanBeGoneOnWith(Work work) {
+        cancelAtCalls(work, STRIDE);
+    }
+
+    static void cancelAtCalls(Work work, int stride) {
         Uncancelled whole = uncancelled(work);
         long calls = whole.calls();
         long inTime = 0;
-        for (long at = 1; at <= calls; at++) {
+        for (long at = 1; at <= calls; at += stride) {
             long number = at;
             boolean cancelled = cancelled(work, at, whole.end(), canceller -> call -> {
                 if (call.number() == number) {
@@ -98,21 +105,25 @@ class CancelTest {
             });
             inTime += cancelled ? 1 : 0;
         }
-        assertThat(inTime).as("cancelled in time, of %d", calls).isGreaterThan(calls / 2);
+        assertThat(inTime).as("cancelled in time, of %d", calls).isGreaterThan(calls / stride / 2);
     }
 
     /** Each call fails once in a way that may pass, and the operation is cancelled in the pause after that. */
     @ParameterizedTest
     @EnumSource(Work.class)
-    void cancel_inEveryPause_isDescribedAndCanBeGoneOnWith(Work work) {
+    void cancel_inAPause_isDescribedAndCanBeGoneOnWith(Work work) {
+        cancelInPauses(work, STRIDE);
+    }
+
+    static void cancelInPauses(Work work, int stride) {
         Uncancelled whole = uncancelled(work);
         long calls = whole.calls();
         long inTime = 0;
-        for (long at = 1; at <= calls; at++) {
+        for (long at = 1; at <= calls; at += stride) {
             long number = at;
             inTime += cancelled(work, at, whole.end(), canceller -> new Pausing(canceller, number)) ? 1 : 0;
         }
-        assertThat(inTime).as("cancelled in time, of %d", calls).isGreaterThan(calls / 4);
+        assertThat(inTime).as("cancelled in time, of %d", calls).isGreaterThan(calls / stride / 4);
     }
 
     /** How many calls the work makes, and what the world is like in the end. */

@@ -27,6 +27,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A JVM that slept through the end of its lease changes nothing afterwards, whatever write it was about to make. */
 class FrozenEngineTest {
+    private static final int TRIALS = 4;
+    private static final long SEED = Seeds.print(FrozenEngineTest.class);
+
     /** Can follow on whatever the frozen one has done. */
     private static final TenantControlPlane OTHER =
             NEWER.withControlPlane(plane -> plane.scheduler(scheduler -> scheduler.putExtraArg("v", "3")));
@@ -141,9 +145,30 @@ class FrozenEngineTest {
     @ParameterizedTest(name = "{0}, meanwhile {1}")
     @MethodSource("situations")
     void thawed_anotherHasTheTenant_changesNothing(Work work, Meanwhile meanwhile) throws Exception {
+        freezeAtWrites(work, meanwhile, TRIALS);
+    }
+
+    /** Each build tries some of them. */
+    static void freezeAtAllWrites() throws Exception {
+        FrozenEngineTest test = new FrozenEngineTest();
+        try {
+            for (Work work : Work.values()) {
+                for (Meanwhile meanwhile : Meanwhile.values()) {
+                    test.freezeAtWrites(work, meanwhile, Integer.MAX_VALUE);
+                }
+            }
+        } finally {
+            test.end();
+        }
+    }
+
+    private void freezeAtWrites(Work work, Meanwhile meanwhile, int trials) throws Exception {
         long writes = writesOf(work);
         assertThat(writes).isGreaterThan(5);
-        for (long write = 1; write <= writes; write++) {
+        for (long write : Seeds.some(
+                LongStream.rangeClosed(1, writes).boxed().toList(),
+                trials,
+                SEED + meanwhile.name().hashCode())) {
             try {
                 freeze(work, write, meanwhile);
             } catch (AssertionError e) {

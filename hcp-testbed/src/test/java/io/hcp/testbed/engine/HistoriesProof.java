@@ -41,4 +41,17 @@ class HistoriesProof {
         Story.tellWithFaults(seed, WITH_FAULTS);
         Figure.publish(reporter, (WITH_CRASHES + WITH_FAULTS) + " random stories with " + crashes + " JVMs killed");
     }
+
+    @Test
+    void thawed_frozenAtEachWrite_changesNothing() throws Exception {
+        FrozenEngineTest.freezeAtAllWrites();
+    }
+
+    @Test
+    void cancel_atEachCallAndInEachPause_canBeGoneOnWith() {
+        for (CancelTest.Work work : CancelTest.Work.values()) {
+            CancelTest.cancelAtCalls(work, 1);
+            CancelTest.cancelInPauses(work, 1);
+        }
+    }
 }

@@ -39,8 +39,10 @@ public final class FakeUnderCluster implements UnderCluster {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final UnderWorld world;
+    private final int number;
     private final List<Delayed> delayed = new ArrayList<>();
     private final List<String> requests = new ArrayList<>();
+    private final Set<Kind> followed = ConcurrentHashMap.newKeySet();
     private final LostRequests lost = new LostRequests();
     private final ProcessTime time;
     private final ObservedLeases observed;
@@ -59,7 +61,8 @@ public final class FakeUnderCluster implements UnderCluster {
     private volatile boolean closed;
     private volatile @Nullable Instant gone;
 
-    FakeUnderCluster(UnderWorld world) {
+    FakeUnderCluster(UnderWorld world, int number) {
+        this.number = number;
         this.world = world;
         this.following = new FakeFollowing(this);
         this.time = new ProcessTime(world.time());
@@ -144,6 +147,11 @@ public final class FakeUnderCluster implements UnderCluster {
         synchronized (requests) {
             return List.copyOf(requests);
         }
+    }
+
+    /** {@return the kinds that were listed and watched to hear of their changes} */
+    public Set<Kind> followed() {
+        return Set.copyOf(followed);
     }
 
     /** {@return true if it was killed} */
@@ -343,11 +351,14 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public Following follow(Watcher watcher) {
+        followed.addAll(Kind.OWNED);
+        followed.addAll(List.of(Kind.TENANT, Kind.NETWORK_POLICY));
         return following.begin(watcher);
     }
 
     @Override
     public Following follow(Set<Kind> kinds, Watcher watcher) {
+        followed.addAll(kinds);
         return following.begin(object -> kinds.contains(object.kind()), watcher);
     }
 
@@ -403,7 +414,7 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public String toString() {
-        return "JVM " + Integer.toHexString(System.identityHashCode(this));
+        return "JVM " + number;
     }
 
     @Override

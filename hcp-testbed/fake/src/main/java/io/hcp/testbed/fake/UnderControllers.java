@@ -108,9 +108,27 @@ final class UnderControllers {
         status.put("updatedReplicas", made);
         status.put("readyReplicas", ready);
         status.put("availableReplicas", ready);
-        refusal.ifPresent(why -> status.put(
-                "conditions",
-                List.of(Map.of("type", "ReplicaFailure", "status", "True", "reason", "FailedCreate", "message", why))));
+        refusal.map(why -> firstFailure(deployment, why))
+                .ifPresent(why -> status.put(
+                        "conditions",
+                        List.of(Map.of(
+                                "type",
+                                "ReplicaFailure",
+                                "status",
+                                "True",
+                                "reason",
+                                "FailedCreate",
+                                "message",
+                                why))));
         world.entries().tell(deployment, status);
+    }
+
+    /** The condition keeps the name of the first pod that was refused for a cause. */
+    private static String firstFailure(ClusterObject deployment, String message) {
+        return deployment.objects("status", "conditions").stream()
+                .map(condition -> String.valueOf(condition.get("message")))
+                .filter(before -> UnderPods.cause(before).equals(UnderPods.cause(message)))
+                .findFirst()
+                .orElse(message);
     }
 }

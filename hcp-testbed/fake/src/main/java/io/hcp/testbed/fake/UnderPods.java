@@ -126,7 +126,7 @@ public final class UnderPods {
     /** Tells of a pod that could not be made. Nobody learns of it from pods. */
     void tellFailedCreate(Kind kind, String owner, String message) {
         // A Deployment tries another name each time, and such events are combined.
-        String cause = message.replaceAll("\"[^\"]*\"", "");
+        String cause = cause(message);
         String name = owner + "." + Integer.toHexString(cause.hashCode());
         if (world.entries().all(Kind.EVENT).stream()
                 .noneMatch(event -> event.name().equals(name))) {
@@ -292,5 +292,10 @@ public final class UnderPods {
 
     private static Map<String, Object> waiting(String reason, String message) {
         return Map.of("waiting", Map.of("reason", reason, "message", message));
+    }
+
+    /** A refusal without the name of the pod. */
+    static String cause(String message) {
+        return message.replaceAll("\"[^\"]*\"", "");
     }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -34,6 +35,7 @@ public final class UnderWorld {
     static final String NAMESPACE = "tenants";
 
     private final VirtualTime time;
+    private final AtomicInteger opened = new AtomicInteger();
     private final UnderEntries entries = new UnderEntries();
     private final Map<String, FakeUnderLease> leases = new TreeMap<>();
     private final SortedMap<String, String> written = new TreeMap<>();
@@ -70,7 +72,7 @@ public final class UnderWorld {
 
     /** {@return what another JVM works with} */
     public FakeUnderCluster open() {
-        return new FakeUnderCluster(this);
+        return new FakeUnderCluster(this, opened.incrementAndGet());
     }
 
     /** {@return the time of this world} */

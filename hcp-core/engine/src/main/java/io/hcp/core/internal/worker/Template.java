@@ -1,6 +1,7 @@
 package io.hcp.core.internal.worker;
 
 import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.threads.Memoized;
 import io.hcp.core.internal.yaml.JsonText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
@@ -18,6 +20,12 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 /** Objects as YAML beside this class, with {@code ${NAME}} where values come. */
 final class Template {
     private static final Pattern PLACE = Pattern.compile("\\$\\{([A-Za-z-]+)}");
+
+    private static final Function<String, String> FILES = new Memoized<>(Template::file);
+    private static final Function<Input, List<TenantObject>> OBJECTS =
+            new Memoized<>(input -> render(input.template(), input.values()));
+
+    private record Input(String template, Map<String, String> values) {}
 
     private Template() {}
 
@@ -29,18 +37,22 @@ final class Template {
      * @return objects that those which exist are made to match, in their order
      */
     static List<TenantObject> fill(String template, Map<String, String> values) {
+        return OBJECTS.apply(new Input(template, Map.copyOf(values)));
+    }
+
+    private static List<TenantObject> render(String template, Map<String, String> values) {
         StringBuilder text = new StringBuilder();
         template.lines().forEach(line -> text.append(filled(line, values)).append('\n'));
         List<TenantObject> objects = new ArrayList<>();
         for (Object document : new Load(LoadSettings.builder().build()).loadAllFromString(text.toString())) {
             objects.add(object(map(document)));
         }
-        return objects;
+        return List.copyOf(objects);
     }
 
     /** Fills in the template of this name beside this class, as {@link #fill} does. */
     static List<TenantObject> read(String name, Map<String, String> values) {
-        return fill(file(name), values);
+        return fill(FILES.apply(name), values);
     }
 
     private static String file(String name) {

@@ -121,8 +121,9 @@ public final class ObjectForm<T, B> implements Codec<T> {
             problems.add("WrongType", path, Trees.describe(tree), "write fields: " + String.join(", ", names()));
             return;
         }
+        List<String> known = names();
         group.keySet().stream()
-                .filter(name -> !names().contains(name) && !ignored.contains(name))
+                .filter(name -> !known.contains(name) && !ignored.contains(name))
                 .forEach(name -> unknown(String.valueOf(name), path, problems));
         fields.forEach(field -> field.read(builder, group, path, problems));
     }

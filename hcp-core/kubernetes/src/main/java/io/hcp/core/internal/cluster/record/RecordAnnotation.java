@@ -10,8 +10,10 @@ import io.hcp.core.internal.spec.form.CollectionCodecs;
 import io.hcp.core.internal.spec.form.Documents;
 import io.hcp.core.internal.spec.form.Field;
 import io.hcp.core.internal.spec.form.ObjectForm;
+import io.hcp.core.internal.threads.Memoized;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What is kept of a tenant beside its description and cannot be found out otherwise. Losing it is damage: with other rules
@@ -62,6 +64,9 @@ public record RecordAnnotation(
                             RecordAnnotation::restoring,
                             (draft, snapshot) -> draft.restoring = Optional.of(snapshot))));
 
+    /** Most tenants have the same text, and it is read for each step and status. */
+    private static final Function<String, RecordAnnotation> PARSED = new Memoized<>(text -> Documents.read(FORM, text));
+
     static RecordAnnotation of(TenantRecord record) {
         return new RecordAnnotation(
                 record.renderRevision(), record.servedVersion(), record.encryption(), record.restoring());
@@ -83,7 +88,7 @@ public record RecordAnnotation(
 
     /** Reads what {@link #text} wrote. */
     static RecordAnnotation parse(String text) {
-        return Documents.read(FORM, text);
+        return PARSED.apply(text);
     }
 
     /** {@return what is kept, as JSON} */
