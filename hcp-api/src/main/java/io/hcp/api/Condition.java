@@ -55,6 +55,9 @@ public record Condition(String type, Status status, String reason, String messag
      */
     public static final String API_REACHABLE = "ApiReachable";
 
+    /** Whether the manifests that the description names are applied in the tenant. Only tenants that name some have it. */
+    public static final String MANIFESTS_APPLIED = "ManifestsApplied";
+
     /**
      * The stored description meets all rules for descriptions. Only of tenants where that is not so, because a newer version of this library
      * has more rules: they are maintained as before, and changes may keep what the description says already.

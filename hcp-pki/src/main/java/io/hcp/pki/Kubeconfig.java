@@ -29,14 +29,15 @@ public final class Kubeconfig {
             - name: %4$s
               user:
                 %5$s
-                %6$s
             contexts:
-            - name: %7$s
+            - name: %6$s
               context:
                 cluster: %1$s
                 user: %4$s
-            current-context: %7$s
+            current-context: %6$s
             """;
+
+    private static final String NEXT_USER_FIELD = "\n    ";
 
     private Kubeconfig() {}
 
@@ -94,8 +95,9 @@ public final class Kubeconfig {
                 quoted(server.toString()),
                 data("certificate-authority", caPem),
                 quoted(user),
-                data("client-certificate", client.certificatePem()),
-                data("client-key", client.keyPem()),
+                data("client-certificate", client.certificatePem())
+                        + NEXT_USER_FIELD
+                        + data("client-key", client.keyPem()),
                 quoted(user + "@" + name));
     }
 
@@ -117,9 +119,28 @@ public final class Kubeconfig {
                 quoted(server.toString()),
                 file("certificate-authority", caFile),
                 quoted(name),
-                file("client-certificate", clientCertificateFile),
-                file("client-key", clientKeyFile),
+                file("client-certificate", clientCertificateFile) + NEXT_USER_FIELD + file("client-key", clientKeyFile),
                 quoted(name + "@" + name));
+    }
+
+    /**
+     * Writes a kubeconfig with a bearer token.
+     *
+     * @param name what the cluster is called
+     * @param server where the API server is
+     * @param caPem the certificates that the server's chain may end in, as PEM
+     * @param user what the user is called
+     * @param token the user's token
+     * @return YAML; a secret
+     */
+    public static String withToken(String name, URI server, String caPem, String user, String token) {
+        return TEMPLATE.formatted(
+                quoted(name),
+                quoted(server.toString()),
+                data("certificate-authority", caPem),
+                quoted(user),
+                "token: " + quoted(token),
+                quoted(user + "@" + name));
     }
 
     private static String data(String field, String pem) {

@@ -2,9 +2,11 @@ package io.hcp.api.model;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.InvalidSpecException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /**
@@ -110,6 +112,14 @@ public abstract class AddonsProfile implements WithAddonsProfile {
     public abstract Map<String, String> konnectivityServiceAnnotations();
 
     /**
+     * Manifests of your own, which are applied in this order once the API is served. Condition {@code ManifestsApplied} tells the
+     * result. Objects stay in the tenant when their source is removed.
+     *
+     * @return default none; not on the local backend
+     */
+    public abstract List<ManifestSource> manifests();
+
+    /**
      * Add-ons that a document names without saying whether they are enabled, such as {@code coreDNS: {}}. They are switched off, and a new
      * description that has one is refused. This does not count when descriptions are compared.
      *
@@ -121,6 +131,19 @@ public abstract class AddonsProfile implements WithAddonsProfile {
     /** Builds an {@link AddonsProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableAddonsProfile.Builder {
         Builder() {}
+
+        /**
+         * Adds manifests to apply in the tenant.
+         *
+         * @param source says where they are
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder addManifest(Consumer<ManifestSource.Builder> source) {
+            ManifestSource.Builder builder = ManifestSource.builder();
+            source.accept(builder);
+            return addManifest(builder.build());
+        }
 
         /**
          * Sets the address from text.

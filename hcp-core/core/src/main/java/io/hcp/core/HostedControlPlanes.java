@@ -19,17 +19,10 @@ import io.hcp.api.usage.FleetUsage;
 import io.hcp.api.usage.UsageMeter;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.engine.EngineBackend;
-import io.hcp.core.internal.gateway.Machine;
-import io.hcp.core.internal.local.LocalMachine;
-import io.hcp.core.internal.machine.MachineBackend;
 import io.hcp.core.internal.maintain.MaintainedBackend;
 import io.hcp.core.internal.maintain.Maintainer;
 import io.hcp.core.internal.progress.ListenerDispatch;
 import io.hcp.core.internal.threads.DaemonThreads;
-import io.hcp.core.internal.time.Time;
-import io.hcp.pki.PrivateFiles;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +33,6 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 
 /**
  * Gives tenants control planes of their own, and takes them back. Thread-safe.
@@ -86,19 +78,7 @@ public final class HostedControlPlanes implements AutoCloseable {
         Path home = LocalOptions.home(System.getProperty("user.home", ""), environment);
         LocalOptions chosen = new LocalOptions(environment, home);
         options.accept(chosen);
-        Path dataDirectory = chosen.dataDirectory().orElseGet(HostedControlPlanes::temporaryDirectory);
-        PrivateFiles.createDirectories(dataDirectory);
-        ListenerDispatch listener = new ListenerDispatch(chosen.listener());
-        RandomGenerator random = RandomGenerator.getDefault();
-        Machine machine = new LocalMachine(
-                realPath(dataDirectory),
-                chosen.isEphemeral(),
-                chosen.programs(),
-                chosen.connectors(),
-                listener,
-                random);
-        return new HostedControlPlanes(
-                new Engine(new MachineBackend(machine, Time.system(), random, chosen.shelf()), listener));
+        return new HostedControlPlanes(LocalEngine.open(chosen));
     }
 
     /**
@@ -127,22 +107,6 @@ public final class HostedControlPlanes implements AutoCloseable {
                     backend.getClass() + " is no backend: let it implement " + ControlPlaneBackend.class.getName());
         }
         return new HostedControlPlanes(new Engine(EngineBackend.of(known), new ListenerDispatch(listener)));
-    }
-
-    private static Path temporaryDirectory() {
-        try {
-            return Files.createTempDirectory("hcp-");
-        } catch (IOException e) {
-            throw PrivateFiles.failure("make a directory in", Path.of(System.getProperty("java.io.tmpdir")), e);
-        }
-    }
-
-    private static Path realPath(Path directory) {
-        try {
-            return directory.toRealPath();
-        } catch (IOException e) {
-            throw PrivateFiles.failure("find", directory, e);
-        }
     }
 
     /**
@@ -241,6 +205,18 @@ public final class HostedControlPlanes implements AutoCloseable {
      */
     public Plan plan(String name) {
         return engine.planReconcile(name);
+    }
+
+    /**
+     * Works out what {@link #maintain} would do: {@link #plan(String)}, after checking the roles, add-ons and configuration inside a
+     * tenant in pods. Changes nothing.
+     *
+     * @param name the tenant's name
+     * @return the plan
+     * @throws HcpException as {@link #plan(String)} does, and with kind {@code TENANT_API} if the tenant does not answer at its address
+     */
+    public Plan planMaintenance(String name) {
+        return engine.planMaintenance(name);
     }
 
     /**

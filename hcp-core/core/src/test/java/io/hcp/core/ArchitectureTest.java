@@ -233,6 +233,8 @@ class ArchitectureTest {
                 .definedBy("io.hcp.core.internal.cluster")
                 .layer("request")
                 .definedBy("..internal.cluster.request..")
+                .layer("content")
+                .definedBy("..internal.cluster.access..", "..internal.cluster.manifests..")
                 .layer("resource")
                 .definedBy("..internal.cluster.resource..")
                 .layer("install")
@@ -355,7 +357,11 @@ class ArchitectureTest {
                         "render",
                         "under",
                         "request",
+                        "content",
                         "install")
+                .whereLayer("content")
+                .mayOnlyAccessLayers(
+                        "api", "pki", "description", "time", "progress", "gateway", "form", "record", "under")
                 .whereLayer("request")
                 .mayOnlyAccessLayers(
                         "api", "konnectivity", "description", "time", "gateway", "datastore", "form", "record", "under")

@@ -10,6 +10,7 @@ import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.KubernetesProfile;
+import io.hcp.api.model.ManifestPolicy;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.PkiProfile;
 import io.hcp.api.model.TenantControlPlane;
@@ -211,6 +212,11 @@ public final class FieldSamples {
                 pki("authorities.cluster.secretName", p -> p.authorities(a -> a.cluster("acme-ca"))),
                 pki("authorities.frontProxy.secretName", p -> p.authorities(a -> a.frontProxy("acme-front-proxy"))),
                 pki("authorities.etcd.secretName", p -> p.authorities(a -> a.etcd("acme-etcd"))),
+                addon("manifests[].configMapName", a -> a.addManifest(m -> m.configMapName("cni"))),
+                addon("manifests[].secretName", a -> a.addManifest(m -> m.secretName("cloud"))),
+                addon(
+                        "manifests[].policy",
+                        a -> a.addManifest(m -> m.configMapName("cni").policy(ManifestPolicy.RECONCILE))),
                 addon("konnectivity.address", a -> a.konnectivity(true).konnectivityAddress("192.0.2.8")),
                 addon("konnectivity.hostname", a -> a.konnectivity(true).konnectivityHostname("tunnel.lb.example.com")),
                 addon("konnectivity.port", a -> a.konnectivity(true).konnectivityPort(9132)),

@@ -81,10 +81,20 @@ public final class TenantWorker {
      * @return what kubeadm said
      */
     public CommandLine.Result join(JoinToken token) {
+        return runJoinCommand(token.command());
+    }
+
+    /**
+     * Has it join a tenant.
+     *
+     * @param command {@code kubeadm join} with its arguments
+     * @return what kubeadm said
+     */
+    public CommandLine.Result runJoinCommand(String command) {
         return exec(
                 "bash",
                 "-c",
-                AWAIT_CONTAINERD + "PATH=/etc/under:$PATH exec " + token.command()
+                AWAIT_CONTAINERD + "PATH=/etc/under:$PATH exec " + command
                         + " --cri-socket=unix:///run/containerd/containerd.sock --patches=/etc/under/patches"
                         + " --ignore-preflight-errors=SystemVerification"); // this machine's cgroups may be of version
         // 1

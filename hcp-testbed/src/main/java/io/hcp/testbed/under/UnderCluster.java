@@ -194,8 +194,17 @@ public final class UnderCluster implements AutoCloseable {
      * @param image pods find it with {@code imagePullPolicy: IfNotPresent}
      */
     public synchronized void importImage(Image image) {
+        importArchive(image::archive);
+    }
+
+    /**
+     * Does what {@link #importImage} does for an image that another tool builds.
+     *
+     * @param build writes an OCI or Docker archive to the file that it is given
+     */
+    public synchronized void importArchive(Consumer<Path> build) {
         Path archive = Names.DIRECTORY.resolve("image-" + imported.size() + ".tar");
-        image.archive(archive);
+        build.accept(archive);
         parallel.forEach(nodes.stream().filter(UnderNode::isRunning).toList(), node -> node.importArchive(archive));
         imported.add(archive);
     }

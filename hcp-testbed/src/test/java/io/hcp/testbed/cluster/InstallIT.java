@@ -70,6 +70,8 @@ class InstallIT {
                         create CustomResourceDefinition tenantsnapshots.hcp.io
                         create CustomResourceDefinition tenantoperations.hcp.io
                         create CustomResourceDefinition tenantsnapshotschedules.hcp.io
+                        create CustomResourceDefinition tenantjointokens.hcp.io
+                        create CustomResourceDefinition tenantkubeconfigs.hcp.io
                         create ClusterRole hcp
                         create ClusterRole hcp-tenants
                         create ClusterRole hcp-usage
@@ -105,7 +107,7 @@ class InstallIT {
         Installation again = installer.install();
 
         assertThat(again.isEmpty()).isTrue();
-        assertThat(requests.drain()).hasSize(11).allMatch(request -> request.startsWith("find "));
+        assertThat(requests.drain()).hasSize(13).allMatch(request -> request.startsWith("find "));
         assertThat(versions()).isEqualTo(before);
     }
 

@@ -129,6 +129,9 @@ class PodsJoiningTest extends MaintainedPods {
         List<String> pods = pods();
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
             assertThat(hcp.plan("acme").steps()).extracting(PlanStep::id).isEmpty();
+            assertThat(hcp.planMaintenance("acme").toString())
+                    .contains("cluster-info", "kubeadm-config", "kubelet-config");
+            assertThat(read(KUBEADM)).isEqualTo("(missing)");
         }
         maintained();
         rest(Duration.ofMinutes(16));

@@ -11,7 +11,6 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.SnapshotKey;
-import io.hcp.core.internal.cluster.resource.InstalledObject;
 import io.hcp.core.internal.cluster.resource.InstalledObjects;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
@@ -20,9 +19,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -39,67 +35,9 @@ class PodsRightsTest {
             .networkProfile(n -> n.egressPolicy(EgressPolicy.RESTRICTED).underClusterCidrs("10.0.0.0/16"))
             .build();
 
-    /** How tenants are held, and how pods are reached, is the client's alone. */
-    private static final Set<String> BY_THE_CLIENT = Set.of(
-            "get leases",
-            "create leases",
-            "update leases",
-            "delete leases",
-            "get pods/portforward",
-            "create pods/portforward",
-            "get pods/log");
-
-    /** Who looks after tenants follows what is theirs, and who else does so, and whether all are to be left alone. */
-    private static final Set<String> FOLLOWING = Set.of(
-            "list leases",
-            "watch leases",
-            "get namespaces",
-            "watch tenantcontrolplanes",
-            "watch datastores",
-            "update datastores/status",
-            "watch secrets",
-            "watch serviceaccounts",
-            "watch poddisruptionbudgets",
-            "watch networkpolicies");
-
-    /** Waiting for a load balancer that takes its time: the imagined one takes none. */
-    private static final String LATE = "watch services";
-
-    /** Objects that creating them met, see {@link PodsSafetyTest}; members that never serve, see {@link PodsDatastoreTest}. */
-    private static final Set<String> RARE = Set.of(
-            "get secrets",
-            "get serviceaccounts",
-            "get services",
-            "delete services", // that of a tunnel which is switched off
-            "get poddisruptionbudgets",
-            "get networkpolicies",
-            "get statefulsets",
-            "get deployments",
-            "delete deployments", // by an earlier version
-            "deletecollection services",
-            "deletecollection persistentvolumeclaims",
-            "delete statefulsets",
-            "delete persistentvolumeclaims", // of a member that has to begin anew, see PodsRestoreTest
-            "delete pods",
-            "list events"); // of a StatefulSet without pods, see PodsRefusedTest
-
-    /** What people ask for by objects, see {@link PodsRequestsTest}. */
-    private static final Set<String> ASKED = Set.of(
-            "get tenantsnapshots",
-            "list tenantsnapshots",
-            "watch tenantsnapshots",
-            "create tenantsnapshots",
-            "delete tenantsnapshots",
-            "update tenantsnapshots",
-            "update tenantsnapshots/status",
-            "get tenantoperations",
-            "list tenantoperations",
-            "watch tenantoperations",
-            "update tenantoperations",
-            "update tenantoperations/status",
-            "update tenantsnapshotschedules/status",
-            "list tenantsnapshotschedules",
-            "watch tenantsnapshotschedules");
+    /** Processes of the first version delete in these ways. */
+    private static final Set<String> BY_AN_EARLIER_VERSION =
+            Set.of("delete statefulsets", "deletecollection services", "deletecollection persistentvolumeclaims");
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -117,14 +55,14 @@ class PodsRightsTest {
             hcp.deleteDataStore("other");
         }
         SortedSet<String> used = new TreeSet<>();
-        cluster.requests().forEach(request -> used.addAll(rights(request)));
-        used.addAll(BY_THE_CLIENT);
-        used.addAll(FOLLOWING);
-        used.add(LATE);
-        used.addAll(RARE);
-        used.addAll(ASKED);
+        cluster.requests().forEach(request -> used.addAll(Rights.needed(request)));
+        used.addAll(BY_AN_EARLIER_VERSION);
+        used.add("get pods/log"); // for the status of a tunnel, which is not simulated
 
-        assertThat(granted(Set.of("hcp", "hcp-tenants"))).containsExactlyInAnyOrderElementsOf(used);
+        SortedSet<String> granted = granted(Set.of("hcp", "hcp-tenants"));
+        assertThat(granted).containsAll(used);
+        granted.removeAll(Rights.ofOperator()); // OperatorRightsTest sees each of these used
+        assertThat(used).containsAll(granted);
     }
 
     private void live(HostedControlPlanes hcp) throws IOException {
@@ -163,40 +101,13 @@ class PodsRightsTest {
             SortedSet<String> used = new TreeSet<>();
             cluster.requests()
                     .subList(before, cluster.requests().size())
-                    .forEach(request -> used.addAll(rights(request)));
+                    .forEach(request -> used.addAll(Rights.needed(request)));
             used.removeAll(granted(Set.of("hcp", "hcp-tenants")));
             assertThat(granted(Set.of("hcp-usage"))).containsExactlyElementsOf(used);
         }
     }
 
-    /** What one has to be allowed for a request, which is named by what is done and with which kind of object. */
-    private static List<String> rights(String request) {
-        String[] words = request.split(" ", -1);
-        String resource = (words[1].toLowerCase(Locale.ROOT) + "s").replaceAll("ys$", "ies");
-        return switch (words[0]) {
-            case "apply" -> List.of("create " + resource, "patch " + resource);
-            case "dryRun" -> List.of("patch " + resource);
-            case "replace" -> List.of("update " + resource);
-            case "replaceStatus" -> List.of("update " + resource + "/status");
-            case "summary" -> List.of("get " + resource + "/proxy");
-            case "evict" -> List.of("create " + resource + "/eviction");
-            default -> List.of(words[0] + " " + resource);
-        };
-    }
-
     private static SortedSet<String> granted(Set<String> roles) {
-        SortedSet<String> granted = new TreeSet<>();
-        for (InstalledObject object : InstalledObjects.all()) {
-            if (roles.contains(object.name())) {
-                ((List<?>) object.tree().get("rules")).forEach(rule -> grant((Map<?, ?>) rule, granted));
-            }
-        }
-        return granted;
-    }
-
-    private static void grant(Map<?, ?> rule, Set<String> granted) {
-        for (Object resource : (List<?>) rule.get("resources")) {
-            ((List<?>) rule.get("verbs")).forEach(verb -> granted.add(verb + " " + resource));
-        }
+        return Rights.granted(InstalledObjects.all(), roles);
     }
 }

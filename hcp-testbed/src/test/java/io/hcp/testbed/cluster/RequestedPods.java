@@ -126,7 +126,9 @@ abstract class RequestedPods extends MaintainedPods {
                         Map.of(
                                 "identity",
                                 Base64.getEncoder()
-                                        .encodeToString((KEY.identity() + "\n").getBytes(StandardCharsets.US_ASCII))),
+                                        .encodeToString(
+                                                ("# public key: " + KEY.recipient() + "\r\n" + KEY.identity() + "\n")
+                                                        .getBytes(StandardCharsets.US_ASCII))),
                         "data"));
     }
 

@@ -7,11 +7,18 @@ import io.hcp.api.model.AuditPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.LocalOptions;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.tenant.TenantClient;
+import io.hcp.pki.PkiDirectory;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
+import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -19,8 +26,6 @@ import java.util.Optional;
 public final class UnderApi implements AutoCloseable {
     /** Long enough for programs to be built first. */
     private static final Duration LIMIT = Duration.ofMinutes(40);
-
-    private static final String AUDIT_LOG = "--audit-log-path=";
 
     private final HostedControlPlanes hcp = HostedControlPlanes.local(LocalOptions::ephemeral);
     private final String kubeconfig;
@@ -90,12 +95,31 @@ public final class UnderApi implements AutoCloseable {
 
     /** Where requests are logged. */
     public Path auditLog() {
+        return pathOfFlag("--audit-log-path=");
+    }
+
+    /** The connection that the library would have to it if it were a tenant. */
+    TenantConnection connection() {
+        Path authority = pathOfFlag("--client-ca-file=");
+        TenantClient tenant = TenantClient.overOneConnection(
+                () -> PkiDirectory.at(authority.resolveSibling("")).load(List.of()), Clock.systemUTC());
+        return (method, path, body) -> {
+            var response = tenant.exchange(
+                    method, URI.create(client.getMasterUrl().toString()).resolve(path), body);
+            return new HttpAnswer(response.statusCode(), response.body());
+        };
+    }
+
+    private Path pathOfFlag(String flag) {
         return ProcessHandle.current()
                 .descendants()
                 .flatMap(process -> process.info().arguments().stream())
-                .flatMap(Arrays::stream)
-                .filter(argument -> argument.startsWith(AUDIT_LOG))
-                .map(argument -> Path.of(argument.substring(AUDIT_LOG.length())))
+                .map(Arrays::asList)
+                .filter(arguments -> arguments.contains(
+                        "--secure-port=" + client.getMasterUrl().getPort()))
+                .flatMap(List::stream)
+                .filter(argument -> argument.startsWith(flag))
+                .map(argument -> Path.of(argument.substring(flag.length())))
                 .findFirst()
                 .orElseThrow();
     }

@@ -5,6 +5,8 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
 import io.hcp.testbed.cluster.UserCertificate;
 import io.hcp.testbed.fake.InMemoryPods;
@@ -22,6 +24,8 @@ final class PodRolls {
 
     PodRolls() {
         world.applyAsOther(UserCertificate.secret("sample", "sample.example.com"));
+        world.applyAsOther(ClusterObject.named(Kind.CONFIG_MAP, "tenants", "cni"));
+        world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "cloud").with("hcp.io/manifests", "type"));
         hcp.apply(FieldSamples.base(NAME).withTenantId("t234bcdfghjkmnpq")).awaitReady(Duration.ofMinutes(10));
         base = hcp.get(NAME).orElseThrow().spec(); // with the address that it was given
     }

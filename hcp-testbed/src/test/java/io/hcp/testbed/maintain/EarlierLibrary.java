@@ -70,7 +70,7 @@ public final class EarlierLibrary {
      * @param directory an empty one
      * @return the class path with the class
      */
-    static String with(Class<?> type, String classPath, Path directory) {
+    public static String with(Class<?> type, String classPath, Path directory) {
         String file = type.getName().replace('.', '/') + ".class";
         try (InputStream in = Objects.requireNonNull(type.getClassLoader().getResourceAsStream(file))) {
             Path target = directory.resolve(file);

@@ -48,7 +48,8 @@ import org.junit.jupiter.api.TestReporter;
         name = "fleet-rest",
         shows =
                 "a thousand tenants at rest cost the under cluster less than a request per second, and each tenant a few in ten minutes",
-        minutes = 20)
+        minutes = 20,
+        isolated = true)
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class FleetRestProof {
     private static final int TENANTS = Integer.getInteger("hcp.tenants", 1_000);
@@ -56,10 +57,6 @@ class FleetRestProof {
     private static final String AGENT = "maintainer";
 
     private static final String EMPTY = "empty";
-
-    /** What a control plane needs to be ready. */
-    private static final String NO_PODS =
-            "serviceaccount-controller,serviceaccount-token-controller,root-ca-certificate-publisher-controller";
 
     private static final Duration START = Duration.ofSeconds(20);
     private static final Duration LOOK = Duration.ofSeconds(10);
@@ -95,7 +92,7 @@ class FleetRestProof {
     @Test
     void maintain_manyTenantsAtRest_costTheUnderClusterNextToNothing(TestReporter reporter) throws IOException {
         Path kubeconfig = Files.createTempFile("hcp-", ".kubeconfig");
-        try (UnderApi under = new UnderApi(requests(), Map.of("controllers", NO_PODS))) {
+        try (UnderApi under = new UnderApi(requests(), Map.of("controllers", StoredFleet.NO_PODS))) {
             Files.writeString(kubeconfig, under.kubeconfig());
             List.of(NAMESPACE, EMPTY).forEach(name -> new Plain(under.client(), name).createNamespace());
             try (HostedControlPlanes hcp = HostedControlPlanes.on(
@@ -108,7 +105,7 @@ class FleetRestProof {
                 before = idle.heap();
             }
             long begun = System.nanoTime();
-            new StoredFleet(under.client(), NAMESPACE).store(TENANTS);
+            new StoredFleet(under.client(), NAMESPACE).store(0, TENANTS);
             tell("%d tenants are stored after %.0f s", TENANTS, (System.nanoTime() - begun) / 1e9);
             try (Instance maintainer = Instance.start(Jvm.classPath(), kubeconfig, NAMESPACE, AGENT)) {
                 rest(reporter, under, maintainer, before);

@@ -10,7 +10,9 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.gateway.Endpoints;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.usage.ApiMetrics;
@@ -123,6 +125,12 @@ record StandInPods(KubernetesClient client, String namespace) implements Pods {
     @Override
     public void tell(String name, TenantPki authorities, List<TenantObject> objects) {
         throw new UnsupportedOperationException("nothing runs in pod " + name);
+    }
+
+    /** A tenant without any object. */
+    @Override
+    public TenantConnection connect(String pod, TenantPki authorities) {
+        return (method, path, body) -> new HttpAnswer(404, "{}");
     }
 
     @Override

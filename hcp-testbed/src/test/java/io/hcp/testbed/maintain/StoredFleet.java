@@ -54,15 +54,20 @@ import java.util.stream.IntStream;
  * @param client writes them
  * @param namespace where
  */
-record StoredFleet(KubernetesClient client, String namespace) {
+public record StoredFleet(KubernetesClient client, String namespace) {
+    /** The controllers that a control plane needs to be ready. None of them creates pods. */
+    public static final String NO_PODS =
+            "serviceaccount-controller,serviceaccount-token-controller,root-ca-certificate-publisher-controller";
+
     private static final int AT_A_TIME = 16;
     private static final int SUBNET = 250;
     private static final Quantity SIZE = new Quantity("8Gi");
 
-    void store(int count) {
+    /** Stores tenants {@code tFIRST} and following. Their numbers decide their addresses. */
+    public void store(int first, int count) {
         ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME);
         try {
-            CompletableFuture.allOf(IntStream.range(0, count)
+            CompletableFuture.allOf(IntStream.range(first, first + count)
                             .mapToObj(i -> CompletableFuture.runAsync(() -> store(tenant(i)), threads))
                             .toArray(CompletableFuture[]::new))
                     .join();

@@ -50,6 +50,7 @@ class PodsCrashProof {
      */
     private static final EnumSet<ClusterTask> IN_MEMORY = EnumSet.of(
             ClusterTask.ENFORCE_QUOTA,
+            ClusterTask.APPLY_MANIFESTS,
             ClusterTask.SNAPSHOT,
             ClusterTask.VERIFY,
             ClusterTask.MARK_RESTORING,

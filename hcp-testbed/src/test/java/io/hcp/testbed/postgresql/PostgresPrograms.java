@@ -1,6 +1,7 @@
 package io.hcp.testbed.postgresql;
 
 import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.CondaForge;
 import io.hcp.testbed.Prerequisite;
 import io.hcp.testbed.Programs;
 import java.io.IOException;
@@ -30,13 +31,6 @@ final class PostgresPrograms {
             flock 9
             """;
 
-    /** What was interrupted is begun anew. */
-    private static final String CREATE = """
-            [ ! -e DIRECTORY/complete ] || exit 0
-            rm -rf DIRECTORY
-            CLIENT create --quiet --yes --prefix DIRECTORY --override-channels --channel conda-forge postgresql=MAJOR
-            touch DIRECTORY/complete""";
-
     /** The package would start a server of its own. */
     private static final String INSTALL = """
             none=/etc/postgresql-common/createcluster.d/none.conf
@@ -50,20 +44,7 @@ final class PostgresPrograms {
 
     /** {@return the directory with {@code initdb} and {@code postgres}; without one the test is skipped, or fails in CI} */
     static Path provide() {
-        String client = bash("command -v micromamba mamba conda | head -n 1").strip();
-        return client.isEmpty() ? ofMachine() : ofCondaForge(client);
-    }
-
-    private static Path ofCondaForge(String client) {
-        Path directory = Programs.cache().resolve("postgresql-" + MAJOR);
-        if (!Files.exists(directory.resolve("complete"))) {
-            System.out.println("  downloading PostgreSQL " + MAJOR + " from conda-forge, once");
-            String unused = bash(LOCKED
-                    + CREATE.replace("DIRECTORY", "'" + directory + "'")
-                            .replace("CLIENT", "'" + client + "'")
-                            .replace("MAJOR", MAJOR));
-        }
-        return directory.resolve("bin");
+        return CondaForge.provide("postgresql", MAJOR).orElseGet(PostgresPrograms::ofMachine);
     }
 
     private static Path ofMachine() {

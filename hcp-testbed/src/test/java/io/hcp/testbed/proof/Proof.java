@@ -31,4 +31,7 @@ public @interface Proof {
 
     /** Whether it needs to be root. */
     boolean root() default false;
+
+    /** Whether it runs in a network namespace that has only loopback, since its tenants have addresses that are not its own. */
+    boolean isolated() default false;
 }

@@ -38,6 +38,8 @@ final class ProofMain {
     private static final List<String> TENANT_PROGRAMS =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
+    private static final String ISOLATED = "hcp.isolated";
+
     private ProofMain() {}
 
     /** Arguments: nothing to list, or {@code [--if-possible] [--record] NAME}. */
@@ -67,6 +69,9 @@ final class ProofMain {
             System.out.println("PROOF " + names.get(0) + " NOT RUN " + missing.get());
             return;
         }
+        if (proof(wanted).isolated() && !Boolean.getBoolean(ISOLATED)) {
+            System.exit(runIsolated(arguments));
+        }
         boolean recorded = Arrays.asList(arguments).contains("--record");
         System.setProperty(Figure.RECORDED, String.valueOf(recorded));
         Optional<String> figure = run(wanted);
@@ -74,6 +79,29 @@ final class ProofMain {
             record(names.get(0), figure.get());
         }
         System.exit(figure.isPresent() ? 0 : 1);
+    }
+
+    private static int runIsolated(String[] arguments) throws IOException {
+        Stream.concat(TENANT_PROGRAMS.stream(), Stream.of("kubectl"))
+                .forEach(Programs::provide); // while there is a network
+        List<String> command = new ArrayList<>(List.of(
+                "unshare",
+                "--net",
+                "--map-root-user",
+                "sh",
+                "-c",
+                "ip link set lo up && exec \"$@\"",
+                "sh",
+                System.getProperty("java.home") + "/bin/java"));
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of(
+                "-D" + ISOLATED + "=true",
+                "-Duser.home=" + System.getProperty("user.home"),
+                "-cp",
+                Jvm.classPath(),
+                ProofMain.class.getName()));
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).inheritIO().start().onExit().join().exitValue();
     }
 
     private static void record(String name, String figure) throws IOException {

@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** A tenant with all add-ons, and machines that join it and that nobody can dial. */
-final class TenantWithNodes implements AutoCloseable {
+public final class TenantWithNodes implements AutoCloseable {
     static final String NAMESPACE = "tenants";
     static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -56,7 +56,7 @@ final class TenantWithNodes implements AutoCloseable {
         client = new KubernetesClientBuilder()
                 .withConfig(Config.fromKubeconfig(kubeconfig))
                 .build();
-        leaveConntrackAlone();
+        leaveConntrackAlone(client);
     }
 
     private static HostedControlPlanes inPods(UnderCluster cluster) {
@@ -86,7 +86,7 @@ final class TenantWithNodes implements AutoCloseable {
     }
 
     /** It is the machine's, and cannot be changed from a network namespace. The tenant's configuration of kube-proxy is its own. */
-    private void leaveConntrackAlone() {
+    public static void leaveConntrackAlone(KubernetesClient client) {
         ConfigMap configuration = client.configMaps()
                 .inNamespace("kube-system")
                 .withName("kube-proxy")

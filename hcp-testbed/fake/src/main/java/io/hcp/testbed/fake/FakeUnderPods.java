@@ -5,6 +5,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.usage.ApiMetrics;
 import io.hcp.core.internal.usage.Reading;
@@ -103,6 +104,20 @@ final class FakeUnderPods implements Pods {
             tell(pod, object);
             return true;
         }));
+    }
+
+    @Override
+    public TenantConnection connect(String pod, TenantPki authorities) {
+        UnderWorld world = cluster.world();
+        return (method, path, body) -> cluster.read(() -> world.get(Kind.POD, pod)
+                .filter(UnderBudgets::isReady)
+                .filter(found -> ApiServerInPod.trusts(world, found, authorities))
+                .flatMap(found -> found.label("hcp.io/tenant"))
+                .map(tenant -> new FakeTenantConnection(
+                                world.inside(), tenant, world.time().instant())
+                        .send(method, path, body))
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.TENANT_API, "pod " + pod + " cannot be reached", "see whether it runs")));
     }
 
     private void tell(String pod, TenantObject object) {

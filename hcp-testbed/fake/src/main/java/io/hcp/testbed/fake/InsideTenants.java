@@ -73,6 +73,21 @@ public final class InsideTenants {
         return Optional.ofNullable(of(tenant).get(path));
     }
 
+    /**
+     * Reads the objects of a collection in a tenant.
+     *
+     * @param tenant its name
+     * @param collection for example {@code /api/v1/namespaces/kube-system/secrets}
+     * @return the objects, sorted by name
+     */
+    public synchronized List<String> list(String tenant, String collection) {
+        return of(tenant).entrySet().stream()
+                .filter(object -> object.getKey().startsWith(collection + "/"))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
     private Map<String, String> of(String tenant) {
         return objects.computeIfAbsent(tenant, name -> new HashMap<>());
     }

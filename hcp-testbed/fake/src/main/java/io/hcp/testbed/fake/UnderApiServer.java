@@ -155,7 +155,9 @@ final class UnderApiServer {
         }
         if (next.isDeleting() && next.texts("metadata", "finalizers").isEmpty()) {
             entries.remove(object);
-            inside.forget(object.name());
+            if (object.kind().equals(Kind.TENANT)) {
+                inside.forget(object.name());
+            }
             return next;
         }
         return put(new UnderEntries.Entry(next, before.ours(), before.others()));

@@ -166,6 +166,21 @@ public record Image(
      * @return named as the project names them; CoreDNS may be a later patch than the name says, which is as good
      */
     public static List<Image> ofAddons(String kubernetesVersion) {
+        List<Image> images = new ArrayList<>(ofNetworkAddons(kubernetesVersion));
+        images.add(of(
+                "registry.k8s.io/metrics-server/metrics-server:v" + Programs.version("metrics-server"),
+                Programs.provide("metrics-server"),
+                "metrics-server"));
+        return images;
+    }
+
+    /**
+     * Describes the images of CoreDNS, kube-proxy and the tunnel.
+     *
+     * @param kubernetesVersion the tenant's
+     * @return as {@link #ofAddons}, without metrics-server
+     */
+    public static List<Image> ofNetworkAddons(String kubernetesVersion) {
         Requirements.install(System.out::println); // of which one image has a part
         String coreDns = ReleaseCatalog.bundled()
                 .find(KubernetesVersion.parse(kubernetesVersion))
@@ -176,10 +191,6 @@ public record Image(
                 of("registry.k8s.io/coredns/coredns:v" + coreDns, Programs.provide("coredns"), "coredns"),
                 ofTunnelServer(),
                 ofTunnel("agent"),
-                of(
-                        "registry.k8s.io/metrics-server/metrics-server:v" + Programs.version("metrics-server"),
-                        Programs.provide("metrics-server"),
-                        "metrics-server"),
                 ofKubeProxy(kubernetesVersion));
     }
 

@@ -111,6 +111,13 @@ public final class Engine implements AutoCloseable {
         return backend.tenant(name).plan(new ChangeRequest.Reconcile()).plan();
     }
 
+    /** {@return the plan to reconcile a tenant, after checking the objects inside it} */
+    public Plan planMaintenance(String name) {
+        SpecValidator.checkName(name);
+        backend.tenant(name).inspect();
+        return planReconcile(name);
+    }
+
     /**
      * Works out how to remove a tenant; changes nothing.
      *

@@ -75,6 +75,9 @@ public interface EngineTenant extends TenantBackend {
     /** Hears that an operation is over, whatever became of it: what only work needs can be let go of. Must not throw. */
     default void rest() {}
 
+    /** Checks the objects inside the tenant as maintenance does from time to time, so that the next plan has what is found. */
+    default void inspect() {}
+
     /**
      * Hears that the tenant was to be reconciled and that nothing may be done.
      *

@@ -60,7 +60,17 @@ public interface MaintainedBackend {
         return () -> {};
     }
 
-    /** Ends what {@link #answer} or {@link #keepStores} began. */
+    /**
+     * Begins to issue and revoke the credentials that objects request, if this place has such objects.
+     *
+     * @param workers do so
+     * @return close it to begin nothing more
+     */
+    default RequestSubscription issueCredentials(Executor workers) {
+        return () -> {};
+    }
+
+    /** Ends what {@link #answer}, {@link #keepStores} or {@link #issueCredentials} began. */
     interface RequestSubscription extends AutoCloseable {
         @Override
         void close();

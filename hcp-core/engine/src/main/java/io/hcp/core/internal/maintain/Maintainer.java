@@ -91,6 +91,7 @@ public final class Maintainer implements AutoCloseable {
             if (!closed) {
                 membership = joined;
                 beside.add(place.keepStores(workers));
+                beside.add(place.issueCredentials(workers));
                 pump();
                 return;
             }

@@ -20,6 +20,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /**
  * The format of age, version 1, with one X25519 recipient. Each 64 KiB are authenticated before anything of them is given out,
@@ -72,7 +73,7 @@ public final class AgeEncryption {
     /** The problem does not show the identity, and has no cause that might. */
     private static RecipientStanzaReader reader(String identity) {
         try {
-            return X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(identity);
+            return X25519RecipientStanzaReaderFactory.newRecipientStanzaReader(withoutComments(identity));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new InvalidSpecException(Problem.of(
                     "IdentityInvalid",
@@ -80,5 +81,13 @@ public final class AgeEncryption {
                     "(not shown)",
                     "use an identity of age, which begins with AGE-SECRET-KEY-1"));
         }
+    }
+
+    /** {@code age-keygen} writes two comments above the key. */
+    private static String withoutComments(String file) {
+        return file.lines()
+                .map(String::strip)
+                .filter(line -> !line.startsWith("#"))
+                .collect(Collectors.joining());
     }
 }

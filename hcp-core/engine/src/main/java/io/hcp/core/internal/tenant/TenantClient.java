@@ -202,21 +202,43 @@ public final class TenantClient {
     }
 
     private static void send(HttpClient client, HttpRequest request, Set<Integer> alsoGood) {
-        Optional<String> problem;
-        try {
-            HttpResponse<String> response = BoundedExchange.send(client, request, WRITE_LIMIT);
-            int code = response.statusCode();
-            boolean done = code == 200 || code == 201 || alsoGood.contains(code);
-            problem = done ? Optional.empty() : Optional.of(code + " " + beginning(response.body()));
-        } catch (IOException e) {
-            problem = Optional.of(e.toString());
+        HttpResponse<String> response = exchange(client, request);
+        int code = response.statusCode();
+        if (code != 200 && code != 201 && !alsoGood.contains(code)) {
+            throw failure(request, code + " " + beginning(response.body()));
         }
-        problem.ifPresent(answer -> {
-            throw new HcpException(
-                    ErrorKind.TENANT_API,
-                    request.method() + " " + request.uri() + " failed: " + answer,
-                    "look at the log of kube-apiserver");
-        });
+    }
+
+    /**
+     * Sends one request to an API server, with the rights with which this client asks.
+     *
+     * @param method the HTTP method; {@code PATCH} is a server-side apply
+     * @param url where to
+     * @param body JSON, or YAML for {@code PATCH}; empty for none
+     * @return the answer, whatever its status
+     * @throws HcpException with kind {@code TENANT_API} if the API server does not answer
+     */
+    public HttpResponse<String> exchange(String method, URI url, String body) {
+        HttpRequest request = HttpRequest.newBuilder(url)
+                .header("Content-Type", method.equals("PATCH") ? "application/apply-patch+yaml" : "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return exchange(session(Authority.CLUSTER).client(), request);
+    }
+
+    private static HttpResponse<String> exchange(HttpClient client, HttpRequest request) {
+        try {
+            return BoundedExchange.send(client, request, WRITE_LIMIT);
+        } catch (IOException e) {
+            throw failure(request, e.toString());
+        }
+    }
+
+    private static HcpException failure(HttpRequest request, String answer) {
+        return new HcpException(
+                ErrorKind.TENANT_API,
+                request.method() + " " + request.uri() + " failed: " + answer,
+                "look at the log of kube-apiserver");
     }
 
     /** A tenant decides what some answers say, and this goes into logs and conditions. */

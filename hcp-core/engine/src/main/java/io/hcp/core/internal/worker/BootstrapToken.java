@@ -55,9 +55,10 @@ public record BootstrapToken(String id, String secret) {
      * Returns the Secret by which the API server knows the token.
      *
      * @param expiry until when it can be used
+     * @param labels of the Secret
      * @return the Secret, which Kubernetes removes after that time
      */
-    public TenantObject object(Instant expiry) {
+    public TenantObject object(Instant expiry, Map<String, String> labels) {
         Map<String, String> data = new TreeMap<>(Map.of(
                 "token-id",
                 id,
@@ -78,7 +79,7 @@ public record BootstrapToken(String id, String secret) {
                 "kind",
                 "Secret",
                 "metadata",
-                Map.of("name", name, "namespace", "kube-system"),
+                Map.of("name", name, "namespace", "kube-system", "labels", labels),
                 "type",
                 "bootstrap.kubernetes.io/token",
                 "stringData",

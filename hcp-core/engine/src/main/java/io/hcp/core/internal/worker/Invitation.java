@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A token, and what has to be in the tenant before it is of use.
@@ -42,14 +43,20 @@ public record Invitation(JoinToken token, List<TenantObject> objects) {
      * @param server where nodes reach the API server
      * @param authorities the tenant's
      * @param expiry until when it can be used
+     * @param labels of the token's Secret
      * @return the token, which nobody else can know
      */
     public static Invitation of(
-            TenantControlPlane tenant, Release release, URI server, TenantPki authorities, Instant expiry) {
+            TenantControlPlane tenant,
+            Release release,
+            URI server,
+            TenantPki authorities,
+            Instant expiry,
+            Map<String, String> labels) {
         BootstrapToken drawn = BootstrapToken.draw(new SecureRandom());
         List<TenantObject> objects = new ArrayList<>(
                 new Joining(tenant, release, server).objects(authorities.trustBundle(Authority.CLUSTER)));
-        objects.add(drawn.object(expiry));
+        objects.add(drawn.object(expiry, labels));
         List<String> hashes = authorities.trusted(Authority.CLUSTER).stream()
                 .map(Invitation::hash)
                 .toList();

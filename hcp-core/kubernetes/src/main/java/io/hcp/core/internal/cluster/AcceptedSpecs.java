@@ -37,7 +37,8 @@ final class AcceptedSpecs {
                 .toList();
     }
 
-    private static Optional<TenantControlPlane> last(ClusterObject object) {
+    /** Returns the description that was carried out last. */
+    static Optional<TenantControlPlane> last(ClusterObject object) {
         Optional<ClusterObject> carriedOut = LastSpec.of(object)
                 .map(spec -> object.with(spec, "spec"))
                 .or(() -> Optional.of(object).filter(AcceptedSpecs::isAccepted));

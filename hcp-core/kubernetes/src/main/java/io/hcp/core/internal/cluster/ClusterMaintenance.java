@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.access.CredentialReconciler;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Presence;
@@ -112,6 +113,14 @@ final class ClusterMaintenance implements MaintainedBackend {
     public RequestSubscription keepStores(Executor workers) {
         return new DataStoreReconciler(cluster, stores, time, workers, Duration.ofSeconds(random.nextInt(60))).begin()
                 ::close;
+    }
+
+    @Override
+    public RequestSubscription issueCredentials(Executor workers) {
+        var reconciler = new CredentialReconciler(
+                cluster, tenant -> new Replicas(caches.apply(tenant), cluster).serving(), time, workers);
+        cluster.later(Duration.ZERO, reconciler::start);
+        return reconciler::close;
     }
 
     /** What a tenant's own object says: whether something is to be done. */
@@ -358,11 +367,13 @@ final class ClusterMaintenance implements MaintainedBackend {
             TenantProbe visit = new TenantProbe(caches.apply(tenant), cluster);
             boolean answered = visit.look();
             boolean hasSpace = new EtcdCare(visit.cache(), cluster, time).isWell();
+            boolean applied = !answered || new TenantManifests(visit.cache(), cluster, time).areApplied();
             if (visit.isNews()) {
                 follower.changed(tenant);
             }
             return answered
                     && hasSpace
+                    && applied
                     && visit.cache()
                             .visited()
                             .stored()

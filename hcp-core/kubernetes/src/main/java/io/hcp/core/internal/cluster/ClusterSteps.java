@@ -4,6 +4,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.BootstrapRoles;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.access.AcceptedCredentials;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
@@ -22,6 +23,7 @@ import io.hcp.pki.Authority;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -78,6 +80,7 @@ final class ClusterSteps {
             case PUBLISH -> publish();
             case ENFORCE_QUOTA -> enforceQuota();
             case AWAIT_READY -> awaitReady();
+            case APPLY_MANIFESTS -> new TenantManifests(cache, cluster, time).apply(approved.spec());
             case MARK_DELETING -> deletion.mark();
             case STOP_CONTROL_PLANE -> deletion.stopControlPlane();
             case SNAPSHOT -> deletion.leaveSnapshot();
@@ -238,6 +241,13 @@ final class ClusterSteps {
 
     private String bootstrap() {
         etcd.endFounding();
+        Replicas replicas = new Replicas(cache, cluster);
+        String tenant = cache.names().tenant();
+        new AcceptedCredentials(cluster.pods().connect(replicas.ready(tenant).name(), replicas.authorities()))
+                .revokeOrphans(
+                        tenant,
+                        kind -> OptionalRequest.orElse(
+                                List.of(), () -> cluster.objects().list(kind, Map.of())));
         return write(cache.visited().mending(BootstrapRoles.objects()));
     }
 

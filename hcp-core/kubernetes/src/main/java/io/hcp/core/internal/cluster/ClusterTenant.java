@@ -113,9 +113,12 @@ final class ClusterTenant implements BuiltInTenant {
     }
 
     private PlannedWork plan(PlanKind kind, TenantControlPlane wanted, Found found, boolean isChange) {
+        TenantManifests manifests = new TenantManifests(cache, cluster, time);
         if (isChange) {
             new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
+            manifests.requireAdded(wanted, found);
         }
+        manifests.check(wanted);
         TenantProbe visit = new TenantProbe(cache, cluster);
         var unusedSize = visit.measure(wanted);
         new EtcdCare(cache, cluster, time).look(wanted);
@@ -268,6 +271,12 @@ final class ClusterTenant implements BuiltInTenant {
     }
 
     @Override
+    public void inspect() {
+        Found unused = observation.find();
+        new TenantProbe(cache, cluster).requireAnswer();
+    }
+
+    @Override
     public void rest() {
         cache.rest();
     }
@@ -321,6 +330,7 @@ final class ClusterTenant implements BuiltInTenant {
                                 StatusConditions.told(own.object(), Condition.WITHIN_QUOTA),
                                 StatusConditions.told(own.object(), Condition.DATASTORE_HAS_SPACE),
                                 MetricsServerCondition.of(own.object()),
+                                StatusConditions.told(own.object(), Condition.MANIFESTS_APPLIED),
                                 StatusConditions.told(own.object(), Condition.API_REACHABLE))
                         .flatMap(Optional::stream)
                         .toList(),
@@ -380,7 +390,7 @@ final class ClusterTenant implements BuiltInTenant {
                         Status.FALSE,
                         "NobodyLooksAfterIt",
                         "no process maintains the tenants of " + cluster.name()
-                                + ": call maintain(), or run the operator example"));
+                                + ": call maintain(), or install the operator"));
     }
 
     private List<String> deletedClaims() {
@@ -431,7 +441,8 @@ final class ClusterTenant implements BuiltInTenant {
                 ReleaseCatalog.bundled().require(tenant),
                 endpoint(),
                 new Replicas(cache, cluster).authorities(),
-                expiry);
+                expiry,
+                Map.of());
         write(invitation.objects());
         return invitation.token();
     }

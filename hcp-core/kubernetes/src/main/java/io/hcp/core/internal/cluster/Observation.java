@@ -273,12 +273,22 @@ final class Observation {
                 stale(found),
                 isUnfinished(found, last),
                 last.<Map<String, Duration>>map(JournalEntry::took).orElseGet(Map::of),
-                isJoiningOutdated(found, wanted)
-                        ? cache.visited().inside().withOutdated("ConfigMap kubeadm-config")
-                        : cache.visited().inside(),
+                content(found, wanted, last),
                 store,
                 KeyRollout.first(wanted, found.secrets()).isPresent(),
                 Map.of());
+    }
+
+    private TenantContent content(Found found, TenantControlPlane wanted, Optional<JournalEntry> last) {
+        TenantContent seen = cache.visited().inside();
+        boolean interrupted = last.stream()
+                .flatMap(entry -> entry.operation().steps().stream())
+                .anyMatch(step -> step.id().equals(ClusterTask.BOOTSTRAP.title()) && step.state() != StepState.DONE);
+        TenantContent content =
+                interrupted && found.own().flatMap(OwnObject::restoredAt).isPresent()
+                        ? seen.withUncheckedRoles()
+                        : seen;
+        return isJoiningOutdated(found, wanted) ? content.withOutdated("ConfigMap kubeadm-config") : content;
     }
 
     /** Whether kubeadm would read in the tenant what it was before a change. Nobody has looked there since. */

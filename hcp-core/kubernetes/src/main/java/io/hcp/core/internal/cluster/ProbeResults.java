@@ -17,6 +17,7 @@ final class ProbeResults {
     private int missed;
     private List<TenantObject> changed = List.of();
     private Optional<StoredAmount> stored = Optional.empty();
+    private Optional<String> manifests = Optional.empty();
     private long databaseBytes;
     private Optional<EtcdSpaceReport> space = Optional.empty();
 
@@ -67,6 +68,7 @@ final class ProbeResults {
         missed = 0;
         changed = List.of();
         stored = Optional.empty();
+        manifests = Optional.empty();
         databaseBytes = 0;
         space = Optional.empty();
     }
@@ -109,8 +111,13 @@ final class ProbeResults {
         return space.map(EtcdSpaceReport::relievedAt).orElse(-1L);
     }
 
+    /** Notes why manifests are to be applied; empty if they are not. */
+    synchronized void manifests(Optional<String> reason) {
+        manifests = reason;
+    }
+
     synchronized boolean isChanged() {
-        return !changed.isEmpty() || isQuotaDue() || isSpaceDue();
+        return manifests.isPresent() || !changed.isEmpty() || isQuotaDue() || isSpaceDue();
     }
 
     private boolean isSpaceDue() {
@@ -135,7 +142,8 @@ final class ProbeResults {
                 names(false),
                 stored.filter(StoredAmount::isDue).map(StoredAmount::text),
                 space.filter(EtcdSpaceReport::isDue)
-                        .map(found -> found.condition().message()));
+                        .map(found -> found.condition().message()),
+                manifests);
     }
 
     private List<String> names(boolean first) {

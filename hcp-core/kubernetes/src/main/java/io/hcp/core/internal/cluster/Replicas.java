@@ -3,13 +3,16 @@ package io.hcp.core.internal.cluster;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.access.ServingTenant;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
+import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.progress.StepActivity;
+import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
 import io.hcp.pki.TenantPki;
 import java.time.Duration;
@@ -36,7 +39,29 @@ record Replicas(TenantCache cache, UnderCluster cluster) {
 
     /** One through which something can be written in the tenant. */
     ClusterObject ready(String tenant) {
-        List<ClusterObject> pods = cache.replicas().isEmpty() ? list() : cache.replicas();
+        return ready(tenant, cache.replicas().isEmpty() ? list() : cache.replicas());
+    }
+
+    /** The tenant as it is served now, for callers outside of operations. */
+    ServingTenant serving() {
+        OwnObject own = cache.resource().require();
+        TenantRecord record = own.record();
+        if (!own.isBootstrapped() || record.restoring().isPresent()) {
+            throw new HcpException(
+                    ErrorKind.TENANT_API,
+                    "tenant \"" + cache.names().tenant() + "\" is being created or restored",
+                    "wait until it is ready");
+        }
+        TenantControlPlane served = AcceptedSpecs.last(own.object()).orElseGet(record::servedSpec);
+        return new ServingTenant(served, authorities(), readyPod());
+    }
+
+    /** The name of a pod that is ready now, for callers outside of operations. */
+    String readyPod() {
+        return ready(cache.names().tenant(), list()).name();
+    }
+
+    private static ClusterObject ready(String tenant, List<ClusterObject> pods) {
         return pods.stream()
                 .filter(Members::isReady)
                 .findFirst()

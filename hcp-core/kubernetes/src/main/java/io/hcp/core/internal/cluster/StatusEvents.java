@@ -29,7 +29,8 @@ final class StatusEvents {
             Condition.CERTIFICATES_VALID,
             Condition.WITHIN_QUOTA,
             Condition.DATASTORE_HAS_SPACE,
-            Condition.API_REACHABLE);
+            Condition.API_REACHABLE,
+            Condition.MANIFESTS_APPLIED);
 
     private StatusEvents() {}
 

@@ -2,6 +2,8 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.api.Condition;
 import io.hcp.api.Condition.Status;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Quantity;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.BootstrapRoles;
@@ -49,6 +51,20 @@ record TenantProbe(TenantCache cache, UnderCluster cluster) {
         Optional<TenantRecord> tenant = served();
         Optional<TenantPki> authorities = cache.authorities();
         return tenant.isEmpty() || authorities.isEmpty() || look(tenant.get(), authorities.get());
+    }
+
+    /** Looks, and throws if a tenant that has served does not answer. */
+    void requireAnswer() {
+        boolean unused = look();
+        if (served().isPresent() && !cache.visited().answers()) {
+            throw new HcpException(
+                    ErrorKind.TENANT_API,
+                    "tenant \"%s\" does not answer at %s"
+                            .formatted(
+                                    cache.names().tenant(),
+                                    new ClientEndpoint(served().orElseThrow().spec()).url()),
+                    "see whether it is ready, and make the call where its address is reachable, such as in the under cluster");
+        }
     }
 
     /** The description of a tenant that has served, unless somebody has taken its address out, so that it is to get another one. */

@@ -336,7 +336,8 @@ final class MachineTenant implements BuiltInTenant {
                 ReleaseCatalog.bundled().require(known.spec()),
                 endpoint(),
                 gateways.certificates().load(),
-                expiry);
+                expiry,
+                Map.of());
         write(invitation.objects());
         return invitation.token();
     }

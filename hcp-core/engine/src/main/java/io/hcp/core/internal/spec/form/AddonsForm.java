@@ -1,11 +1,37 @@
 package io.hcp.core.internal.spec.form;
 
 import io.hcp.api.model.AddonsProfile;
+import io.hcp.api.model.ManifestPolicy;
+import io.hcp.api.model.ManifestSource;
 import java.util.List;
 import java.util.Optional;
 
 /** The fields of {@code addons}. What belongs to one of them is a group in the resource, so that it can have more later. */
 final class AddonsForm {
+    private static final ObjectForm<ManifestSource, ManifestSource.Builder> MANIFESTS = new ObjectForm<>(
+                    ManifestSource::builder,
+                    ManifestSource.Builder::build,
+                    List.of(
+                            Field.optional(
+                                    "configMapName",
+                                    "The ConfigMap whose entries are the manifests; set this or secretName.",
+                                    Codecs.text(Schema.subdomain()),
+                                    ManifestSource::configMapName,
+                                    (b, name) -> b.configMapName(name)),
+                            Field.optional(
+                                    "secretName",
+                                    "The Secret of type hcp.io/manifests whose entries are the manifests.",
+                                    Codecs.text(Schema.subdomain()),
+                                    ManifestSource::secretName,
+                                    (b, name) -> b.secretName(name)),
+                            Field.optional(
+                                    "policy",
+                                    "Reconcile keeps the objects as described; default ApplyOnce, which leaves them alone.",
+                                    Codecs.oneOf(ManifestPolicy.values()),
+                                    ManifestSource::policy,
+                                    (b, policy) -> b.policy(policy))))
+            .describedAs("Manifests in the tenant's namespace of the under cluster.");
+
     static final ObjectForm<AddonsProfile, AddonsProfile.Builder> ADDONS = form(List.of(
             addon(
                     "coreDNS",
@@ -69,7 +95,13 @@ final class AddonsForm {
                                     "Annotations of the tunnel's own Service; default those of the API servers' that ask for no address.",
                                     Codecs.TEXT,
                                     AddonsProfile::konnectivityServiceAnnotations,
-                                    (b, annotations) -> b.konnectivityServiceAnnotations(annotations))))));
+                                    (b, annotations) -> b.konnectivityServiceAnnotations(annotations)))),
+            Field.many(
+                    "manifests",
+                    "Manifests of your own, applied in this order once the API is served.",
+                    CollectionCodecs.list(MANIFESTS),
+                    AddonsProfile::manifests,
+                    (b, sources) -> b.manifests(sources))));
 
     private AddonsForm() {}
 

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  *
  * @see <a href="https://pkg.go.dev/time#ParseDuration">time.ParseDuration</a>
  */
-final class GoDuration {
+public final class GoDuration {
     private static final long NANOS = 1_000_000_000L;
     private static final Map<String, Long> UNITS = Map.of(
             "ns",
@@ -50,7 +50,7 @@ final class GoDuration {
      * @return the duration, at most about 292 years either way, as in Go
      * @throws InvalidSpecException with code {@code DurationInvalid} if it is none
      */
-    static Duration parse(String text) {
+    public static Duration parse(String text) {
         if (text.length() > MAX_LENGTH || !WHOLE.matcher(text).matches()) {
             throw invalid(text);
         }

@@ -1,15 +1,20 @@
 package io.hcp.core.internal.spec.rules;
 
+import io.hcp.api.model.ManifestSource;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.form.Problems;
+import io.hcp.core.internal.spec.form.Schema;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Rules of what is kept in a tenant for its nodes. */
 public final class AddonRules {
     /** The rules. */
-    public static final List<Rule> ALL =
-            List.of(AddonRules::undecided, AddonRules::address, AddonRules::hostname, AddonRules::names);
+    public static final List<Rule> ALL = List.of(
+            AddonRules::undecided, AddonRules::address, AddonRules::hostname, AddonRules::names, AddonRules::manifests);
 
     private static final String PATH = "spec.addons.";
 
@@ -56,6 +61,25 @@ public final class AddonRules {
                     PATH + "coreDNS.enabled",
                     true,
                     "name an address in networkProfile.dnsServiceIPs, or use a larger range for Services");
+        }
+    }
+
+    private static void manifests(TenantControlPlane tenant, Problems problems) {
+        Set<ManifestSource> seen = new HashSet<>();
+        List<ManifestSource> sources = tenant.addons().manifests();
+        for (int i = 0; i < sources.size(); i++) {
+            ManifestSource source = sources.get(i);
+            String path =
+                    PATH + "manifests[" + i + "]." + (source.secretName().isPresent() ? "secretName" : "configMapName");
+            String name = source.secretName().or(source::configMapName).orElse("");
+            if (source.configMapName().isPresent() == source.secretName().isPresent()) {
+                problems.add("ManifestSourceInvalid", path, name, "set either configMapName or secretName");
+            } else if (name.length() > Schema.MAX_SUBDOMAIN || !name.matches(Schema.SUBDOMAIN)) {
+                problems.add(
+                        "ManifestSourceInvalid", path, name, "use the name of an object in the tenant's namespace");
+            } else if (!seen.add(source.withPolicy(Optional.empty()))) {
+                problems.add("ManifestSourceInvalid", path, name, "name each source once");
+            }
         }
     }
 }

@@ -28,6 +28,7 @@ public final class LocalRules {
             "^spec\\.(controlPlane\\.(pods|registrySettings\\.imagePull|startupTimeout)"
                     + "|(controlPlane\\.\\w+|dataStore\\.etcd)\\.resources\\."
                     + "|dataStore\\.etcd\\.(storage|pods)\\."
+                    + "|addons\\.manifests"
                     + "|addons\\.konnectivity\\.(address|hostname|sharesService|serviceAnnotations)"
                     + "|networkProfile\\.(service(Labels|Annotations)|egress(Policy|Exceptions)|underClusterCidrs|namedCertificates))");
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;

@@ -9,7 +9,9 @@ import io.hcp.api.model.Component;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.HealthCheck;
 import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.tenant.BoundedExchange;
 import io.hcp.core.internal.tenant.TenantClient;
@@ -211,12 +213,26 @@ final class FabricPods implements Pods {
 
     @Override
     public void tell(String pod, TenantPki authorities, List<TenantObject> objects) {
-        PodConnection way = way(pod, authorities)
+        PodConnection way = requireWay(pod, authorities);
+        way.tenant.write(way.health.url("/"), objects);
+    }
+
+    @Override
+    public TenantConnection connect(String pod, TenantPki authorities) {
+        return (method, path, body) -> {
+            PodConnection way = requireWay(pod, authorities);
+            HttpResponse<String> response =
+                    way.tenant.exchange(method, way.health.url("/").resolve(path), body);
+            return new HttpAnswer(response.statusCode(), response.body());
+        };
+    }
+
+    private PodConnection requireWay(String pod, TenantPki authorities) {
+        return way(pod, authorities)
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.TENANT_API,
                         "pod %s in namespace %s cannot be reached".formatted(pod, namespace),
                         "see whether it runs, and whether the user of the Kubernetes client may forward its ports"));
-        way.tenant.write(way.health.url("/"), objects);
     }
 
     private Optional<PodConnection> way(String pod, TenantPki authorities) {

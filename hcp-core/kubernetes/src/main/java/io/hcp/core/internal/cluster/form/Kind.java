@@ -26,6 +26,15 @@ public record Kind(String apiVersion, String name, String plural, boolean namesp
     /** What is done with a tenant once. */
     public static final Kind OPERATION = of("hcp.io/v1alpha1", "TenantOperation");
 
+    /** A request for a token with which machines join a tenant. */
+    public static final Kind JOIN_TOKEN = of("hcp.io/v1alpha1", "TenantJoinToken");
+
+    /** A request for a kubeconfig that expires and can be revoked. */
+    public static final Kind KUBECONFIG = of("hcp.io/v1alpha1", "TenantKubeconfig");
+
+    /** Manifests to apply in tenants. */
+    public static final Kind CONFIG_MAP = of("v1", "ConfigMap");
+
     /** Certificates, keys and files. */
     public static final Kind SECRET = of("v1", "Secret");
 

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.form;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -41,6 +42,31 @@ public final class Models {
         } catch (KubernetesClientException | IllegalArgumentException e) {
             return Map.of();
         }
+    }
+
+    /**
+     * Reads a text in a tree.
+     *
+     * @param tree maps, lists and values
+     * @param path to the text from the root
+     * @return the text; empty if there is none at the path
+     */
+    public static String text(Map<?, ?> tree, String... path) {
+        Object found = tree;
+        for (String step : path) {
+            found = found instanceof Map<?, ?> map ? map.get(step) : null;
+        }
+        return found instanceof String text ? text : "";
+    }
+
+    /** {@return the maps in a list that is a field of a tree} */
+    public static List<Map<?, ?>> maps(Map<?, ?> tree, String field) {
+        return tree.get(field) instanceof List<?> list
+                ? list.stream()
+                        .filter(Map.class::isInstance)
+                        .<Map<?, ?>>map(item -> (Map<?, ?>) item)
+                        .toList()
+                : List.of();
     }
 
     private static Kind kind(String name) {

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.gateway;
 
+import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.usage.StoredSize;
 import io.hcp.pki.TenantPki;
 import java.net.URI;
@@ -16,7 +17,26 @@ public interface Endpoints {
      * @param code the status, for example 200
      * @param text what it says
      */
-    record HttpAnswer(int code, String text) {}
+    record HttpAnswer(int code, String text) {
+        private static final int LONGEST_PROBLEM = 500;
+
+        /** {@return whether the request was carried out} */
+        public boolean isSuccess() {
+            return code / 100 == 2;
+        }
+
+        /** {@return whether there is nothing at the path} */
+        public boolean isNotFound() {
+            return code == 404;
+        }
+
+        /** {@return the status and the message of a refusal; shortened, since webhooks of the tenant can write it} */
+        public String problem() {
+            String message = String.valueOf(Models.read(text).getOrDefault("message", text))
+                    .strip();
+            return code + " " + message.substring(0, Math.min(message.length(), LONGEST_PROBLEM));
+        }
+    }
 
     /**
      * Reads in a tenant, one path after the other over one connection, which ends with the last answer. Waits a few seconds

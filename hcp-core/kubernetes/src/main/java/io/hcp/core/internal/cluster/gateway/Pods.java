@@ -118,6 +118,15 @@ public interface Pods extends AutoCloseable {
      */
     void tell(String pod, TenantPki authorities, List<TenantObject> objects);
 
+    /**
+     * Connects to the API server in one pod, over the connection of the last question if there is one.
+     *
+     * @param pod the pod's name
+     * @param authorities the tenant's
+     * @return needs no closing
+     */
+    TenantConnection connect(String pod, TenantPki authorities);
+
     /** Lets go of all pods. */
     @Override
     void close();

@@ -42,7 +42,7 @@ record InstallationStep(InstalledObject wanted, Optional<GenericKubernetesResour
                     "if nobody else needs it as it is, label it so, and it is replaced; the objects of its kind stay. Do not"
                             + " delete a definition: all objects of its kind would go with it");
         }
-        int revision = revision(object);
+        int revision = InstalledObject.revision(annotations(object));
         if (revision > InstalledObjects.REVISION) {
             return step(
                     wanted,
@@ -82,12 +82,6 @@ record InstallationStep(InstalledObject wanted, Optional<GenericKubernetesResour
 
     private static Map<String, String> annotations(GenericKubernetesResource object) {
         return Optional.ofNullable(object.getMetadata().getAnnotations()).orElse(Map.of());
-    }
-
-    /** What cannot be read is of no revision, and so older than all. */
-    private static int revision(GenericKubernetesResource object) {
-        String text = annotations(object).getOrDefault(InstalledObject.REVISION, "");
-        return text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
     }
 
     /** {@return the object to write: labels and annotations of others are kept} */

@@ -36,5 +36,8 @@ final class ClusterRestore {
         steps.add(ClusterTask.AWAIT_ROLLOUT, "of every replica");
         steps.add(ClusterTask.BOOTSTRAP, "the snapshot may be without them");
         steps.add(ClusterTask.AWAIT_READY, "of the whole control plane");
+        if (!wanted.addons().manifests().isEmpty()) {
+            steps.add(ClusterTask.APPLY_MANIFESTS, "the snapshot may be without them");
+        }
     }
 }

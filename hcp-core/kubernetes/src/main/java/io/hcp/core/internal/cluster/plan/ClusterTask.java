@@ -44,6 +44,8 @@ public enum ClusterTask implements Task {
     ENFORCE_QUOTA("enforce quota", 200),
     /** Wait until the control plane is ready. */
     AWAIT_READY(StepTitles.AWAIT_READY, 3_000),
+    /** Apply the manifests that the description names. */
+    APPLY_MANIFESTS("apply manifests", 2_000),
     /** Delete the tenant's own object, which its finalizer keeps. */
     MARK_DELETING(StepTitles.MARK_DELETING, 100),
     /** Delete the pods of the control plane. */

@@ -12,12 +12,17 @@ import java.util.stream.Stream;
  * @param endpoints the objects that tell the tenant its own address and are missing or changed
  * @param stored what it has stored and may store, if it has to be kept from creating objects, or not any more
  * @param space how full its own etcd is, if something is to be done about that, or to be told
+ * @param manifests why the manifests that its description names are to be applied
  */
 public record TenantContent(
-        List<String> roles, List<String> endpoints, Optional<String> stored, Optional<String> space) {
+        List<String> roles,
+        List<String> endpoints,
+        Optional<String> stored,
+        Optional<String> space,
+        Optional<String> manifests) {
     /** All is as it should be, as far as is known. */
     public static final TenantContent WELL =
-            new TenantContent(List.of(), List.of(), Optional.empty(), Optional.empty());
+            new TenantContent(List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /** Copies the lists. */
     public TenantContent {
@@ -34,7 +39,12 @@ public record TenantContent(
     public TenantContent withOutdated(String object) {
         List<String> more =
                 Stream.concat(endpoints.stream(), Stream.of(object)).distinct().toList();
-        return new TenantContent(roles, more, stored, space);
+        return new TenantContent(roles, more, stored, space, manifests);
+    }
+
+    /** {@return the same for a tenant whose restore was interrupted before its roles were checked} */
+    public TenantContent withUncheckedRoles() {
+        return new TenantContent(List.of("roles, after an interrupted restore"), endpoints, stored, space, manifests);
     }
 
     /** What does not change while somebody looks at a plan. */

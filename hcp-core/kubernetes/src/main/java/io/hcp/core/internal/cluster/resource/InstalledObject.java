@@ -62,4 +62,10 @@ public record InstalledObject(
     private static Map<String, String> annotations() {
         return Map.of(REVISION, Integer.toString(InstalledObjects.REVISION));
     }
+
+    /** {@return the revision that the annotations of a stored object name; 0, which is older than all, if they name none} */
+    public static int revision(Map<String, String> annotations) {
+        String text = annotations.getOrDefault(REVISION, "");
+        return text.matches("\\d{1,9}") ? Integer.parseInt(text) : 0;
+    }
 }

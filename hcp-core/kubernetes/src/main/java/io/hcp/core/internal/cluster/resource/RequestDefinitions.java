@@ -27,7 +27,12 @@ final class RequestDefinitions {
     private RequestDefinitions() {}
 
     static List<InstalledObject> all() {
-        return List.of(snapshot(), operation(), schedule());
+        return List.of(
+                snapshot(),
+                operation(),
+                schedule(),
+                CredentialDefinitions.joinToken(),
+                CredentialDefinitions.kubeconfig());
     }
 
     private static InstalledObject snapshot() {
@@ -137,8 +142,7 @@ final class RequestDefinitions {
                                         .tree())));
     }
 
-    private static InstalledObject asked(
-            String kind, String text, Schema spec, Map<String, Schema> status, Object... columns) {
+    static InstalledObject asked(String kind, String text, Schema spec, Map<String, Schema> status, Object... columns) {
         List<Object> shown = new ArrayList<>();
         shown.add(Definitions.column("Tenant", "string", ".spec.tenant"));
         shown.add(Definitions.column("Phase", "string", ".status.phase"));
@@ -173,12 +177,12 @@ final class RequestDefinitions {
         return Definitions.schema(Schema.fields(fields, List.of("spec")).describedAs(text), more);
     }
 
-    private static Schema once(Schema spec) {
+    static Schema once(Schema spec) {
         return spec.rule("self == oldSelf", "make another one: this is done once")
                 .describedAs("What is asked for; it cannot be changed.");
     }
 
-    private static Schema tenant() {
+    static Schema tenant() {
         return Schema.label(40).describedAs("The tenant's name.");
     }
 
@@ -194,7 +198,7 @@ final class RequestDefinitions {
         return status;
     }
 
-    private static Schema moment(String text) {
+    static Schema moment(String text) {
         return TEXT.with("format", "date-time").describedAs(text);
     }
 

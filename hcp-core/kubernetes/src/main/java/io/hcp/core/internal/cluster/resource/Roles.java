@@ -29,23 +29,28 @@ final class Roles {
                 role("hcp-tenants", namespace()),
                 role("hcp-usage", usage()),
                 role("hcp-databases", databases()),
-                role("hcp-view", rule(TenantDefinition.GROUP, kinds(), List.of("get", "list", "watch")))
-                        .labelled(AGGREGATE + "view"),
-                role(
-                                "hcp-edit",
-                                rule(
-                                        TenantDefinition.GROUP,
-                                        kinds(),
-                                        List.of("create", "update", "patch", "delete", "deletecollection")),
-                                rule(
-                                        TenantDefinition.GROUP,
-                                        List.of(TENANTS + "/scale"),
-                                        List.of("get", "update", "patch")))
-                        .labelled(AGGREGATE + "edit"));
+                view("hcp-view"),
+                edit("hcp-edit"));
+    }
+
+    static InstalledObject view(String name) {
+        return role(name, rule(TenantDefinition.GROUP, kinds(), List.of("get", "list", "watch")))
+                .labelled(AGGREGATE + "view");
+    }
+
+    static InstalledObject edit(String name) {
+        return role(
+                        name,
+                        rule(
+                                TenantDefinition.GROUP,
+                                kinds(),
+                                List.of("create", "update", "patch", "delete", "deletecollection")),
+                        rule(TenantDefinition.GROUP, List.of(TENANTS + "/scale"), List.of("get", "update", "patch")))
+                .labelled(AGGREGATE + "edit");
     }
 
     /** Nodes have the addresses of NodePorts. */
-    private static Rule[] cluster() {
+    static Rule[] cluster() {
         return new Rule[] {rule("", List.of("nodes"), List.of("list"))};
     }
 
@@ -53,12 +58,12 @@ final class Roles {
      * What kubelets measure is behind their proxy, and so is much more: whoever may read through it can run commands in every
      * pod of the cluster. It is a role of its own, for those who want CPU and memory measured at that price.
      */
-    private static Rule[] usage() {
+    static Rule[] usage() {
         return new Rule[] {rule("", List.of("nodes/proxy"), List.of("get"))};
     }
 
     /** For those who have PostgreSQL clusters made, in a namespace with tenants. */
-    private static Rule[] databases() {
+    static Rule[] databases() {
         String group = "postgresql.cnpg.io";
         return new Rule[] {
             rule(group, List.of("clusters"), List.of("get", "create", "patch", "deletecollection")),
@@ -66,7 +71,7 @@ final class Roles {
         };
     }
 
-    private static Rule[] namespace() {
+    static Rule[] namespace() {
         return new Rule[] {
             rule(
                     TenantDefinition.GROUP,
@@ -81,6 +86,11 @@ final class Roles {
             rule(TenantDefinition.GROUP, RequestDefinitions.PLURALS, List.of("get", "list", "watch", "update")),
             rule(TenantDefinition.GROUP, List.of("tenantsnapshots"), List.of("create", "delete")),
             rule(TenantDefinition.GROUP, List.of(RequestDefinitions.SCHEDULES), List.of("list", "watch")),
+            rule(
+                    TenantDefinition.GROUP,
+                    CredentialDefinitions.PLURALS,
+                    List.of("get", "list", "watch", "update", "delete")),
+            rule("", List.of("configmaps"), List.of("get")), // manifests to apply in tenants
             // Authorities and keys are created and never applied; a note on them replaces them.
             rule("", List.of("secrets"), with(APPLIED, "update", "delete", "deletecollection")),
             rule("", List.of("services"), with(APPLIED, "delete", "deletecollection")),
@@ -115,14 +125,16 @@ final class Roles {
     }
 
     private static List<String> kinds() {
-        return with(List.of(TENANTS, STORES, RequestDefinitions.SCHEDULES), RequestDefinitions.PLURALS);
+        return with(
+                List.of(TENANTS, STORES, RequestDefinitions.SCHEDULES),
+                with(RequestDefinitions.PLURALS, CredentialDefinitions.PLURALS));
     }
 
     private static List<String> statuses() {
         return kinds().stream().map(kind -> kind + "/status").toList();
     }
 
-    private static InstalledObject role(String name, Rule... rules) {
+    static InstalledObject role(String name, Rule... rules) {
         return InstalledObject.of(
                 RBAC + "/v1",
                 "ClusterRole",
@@ -130,7 +142,7 @@ final class Roles {
                 Map.of("rules", List.of(rules).stream().map(Rule::tree).toList()));
     }
 
-    private static Rule rule(String group, List<String> resources, List<String> verbs) {
+    static Rule rule(String group, List<String> resources, List<String> verbs) {
         return new Rule(group, resources, List.of(), verbs);
     }
 
@@ -142,7 +154,7 @@ final class Roles {
         return Stream.concat(some.stream(), more.stream()).toList();
     }
 
-    private record Rule(String group, List<String> resources, List<String> names, List<String> verbs) {
+    record Rule(String group, List<String> resources, List<String> names, List<String> verbs) {
         Map<String, Object> tree() {
             Map<String, Object> tree = new LinkedHashMap<>();
             tree.put("apiGroups", List.of(group));

@@ -44,6 +44,8 @@ class InstallerTest {
                         "create tenantsnapshots.hcp.io",
                         "create tenantoperations.hcp.io",
                         "create tenantsnapshotschedules.hcp.io",
+                        "create tenantjointokens.hcp.io",
+                        "create tenantkubeconfigs.hcp.io",
                         "create hcp",
                         "create hcp-tenants",
                         "create hcp-usage",
@@ -57,7 +59,7 @@ class InstallerTest {
     void install_withNamespacePolicy_makesItLast() {
         Installer more = new Installer(cluster, new VirtualTime(), NamespacePolicy.objects());
 
-        assertThat(more.plan().changes().stream().skip(11).map(Change::toString))
+        assertThat(more.plan().changes().stream().skip(13).map(Change::toString))
                 .containsExactly(
                         "create ValidatingAdmissionPolicy hcp-namespaces-with-data",
                         "create ValidatingAdmissionPolicyBinding hcp-namespaces-with-data-binding");

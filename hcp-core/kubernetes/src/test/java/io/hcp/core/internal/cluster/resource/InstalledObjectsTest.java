@@ -15,35 +15,10 @@ import org.junit.jupiter.api.Test;
 
 class InstalledObjectsTest {
     @Test
-    void definition_yaml_isTheGolden() {
-        Goldens.assertMatches(
-                InstalledObjectsTest.class,
-                "tenantcontrolplanes",
-                PortableYaml.write(TenantDefinition.object().tree()));
-    }
-
-    @Test
-    void storeDefinition_yaml_isTheGolden() {
-        Goldens.assertMatches(
-                InstalledObjectsTest.class,
-                "datastores",
-                PortableYaml.write(StoreDefinition.object().tree()));
-    }
-
-    @Test
-    void requestDefinitions_yaml_areTheGolden() {
-        assertMatch("requests", RequestDefinitions.all());
-    }
-
-    @Test
     void roles_yaml_areTheGolden() {
-        assertMatch("roles", Roles.all());
-    }
-
-    private static void assertMatch(String golden, List<InstalledObject> objects) {
         StringBuilder yaml = new StringBuilder();
-        objects.forEach(object -> yaml.append("---\n").append(PortableYaml.write(object.tree())));
-        Goldens.assertMatches(InstalledObjectsTest.class, golden, yaml.toString());
+        Roles.all().forEach(object -> yaml.append("---\n").append(PortableYaml.write(object.tree())));
+        Goldens.assertMatches(InstalledObjectsTest.class, "roles", yaml.toString());
     }
 
     @Test

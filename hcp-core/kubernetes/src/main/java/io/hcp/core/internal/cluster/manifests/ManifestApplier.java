@@ -1,0 +1,184 @@
+package io.hcp.core.internal.cluster.manifests;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.progress.StepActivity;
+import io.hcp.core.internal.time.Time;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** One pass over the manifests of a tenant: applies them, or finds what applying would change. Not thread-safe. */
+public final class ManifestApplier {
+    /** Lists the sources that were applied once. It is in the tenant, so that it is restored together with their objects. */
+    private static final String APPLIED = "/api/v1/namespaces/kube-system/configmaps/hcp-manifests";
+
+    private static final String APPLY = "?fieldManager=hcp-manifests&force=true&fieldValidation=Strict";
+    private static final Duration UNTIL_SERVED = Duration.ofSeconds(15);
+    /** Webhooks of the tenant decide how long its answers take. */
+    private static final Duration LONGEST_APPLY = Duration.ofMinutes(5);
+
+    private static final Duration LONGEST_CHECK = Duration.ofSeconds(30);
+
+    private final ClusterObjects sources;
+    private final TenantConnection api;
+    private final ApiDiscovery discovery;
+    private final Time time;
+    private final long begun;
+    private final Map<String, ManifestSet> owners = new HashMap<>();
+    private long definitionsServedBy;
+
+    /**
+     * Begins a pass.
+     *
+     * @param sources the objects of the tenant's namespace in the under cluster
+     * @param api the tenant's
+     * @param time limits the pass
+     */
+    public ManifestApplier(ClusterObjects sources, TenantConnection api, Time time) {
+        this.sources = sources;
+        this.api = api;
+        this.discovery = new ApiDiscovery(api);
+        this.time = time;
+        this.begun = time.nanoTime();
+        this.definitionsServedBy = begun;
+    }
+
+    /**
+     * Compares objects with their manifests by dry runs. Changes nothing.
+     *
+     * @param sets what to compare
+     * @return the objects that are missing or would be changed
+     * @throws HcpException if a source cannot be read, or the tenant does not answer in time
+     */
+    public List<String> drift(List<ManifestSet> sets) {
+        return sets.stream()
+                .flatMap(set -> set.read(sources).stream())
+                .filter(this::differs)
+                .map(Manifest::toString)
+                .toList();
+    }
+
+    private boolean differs(Manifest manifest) {
+        requireWithin(LONGEST_CHECK);
+        Optional<String> path = discovery.path(manifest);
+        Optional<Map<String, Object>> live = path.flatMap(api::get);
+        if (live.isEmpty()) {
+            return true;
+        }
+        HttpAnswer applied = api.send("PATCH", path.orElseThrow() + APPLY + "&dryRun=All", manifest.text());
+        return !applied.isSuccess() || !described(Models.read(applied.text())).equals(described(live.get()));
+    }
+
+    /** Without what controllers change between two requests. */
+    private static Map<String, Object> described(Map<String, Object> object) {
+        Map<String, Object> fields = new HashMap<>(object);
+        fields.remove("status");
+        if (object.get("metadata") instanceof Map<?, ?> all) {
+            Map<?, ?> metadata = new HashMap<>(all);
+            List.of("resourceVersion", "managedFields", "generation").forEach(metadata::remove);
+            fields.put("metadata", metadata);
+        }
+        return fields;
+    }
+
+    /**
+     * Applies all that can be applied: an object that is refused does not hold back the others.
+     *
+     * @param sets in their order
+     * @return why sources or objects were refused
+     * @throws HcpException if the tenant does not answer in time
+     */
+    public List<HcpException> apply(List<ManifestSet> sets) {
+        Set<String> applied = new TreeSet<>(Models.text(api.get(APPLIED).orElse(Map.of()), "data", "applied")
+                .lines()
+                .toList());
+        List<HcpException> problems = new ArrayList<>();
+        for (ManifestSet set : sets) {
+            if (set.isReconciled() || !applied.contains(set.toString())) {
+                int before = problems.size();
+                collect(
+                        problems,
+                        () -> set.read(sources).forEach(manifest -> collect(problems, () -> apply(set, manifest))));
+                if (problems.size() == before && applied.add(set.toString())) {
+                    api.apply(
+                            APPLIED,
+                            Map.of(
+                                    "apiVersion",
+                                    "v1",
+                                    "kind",
+                                    "ConfigMap",
+                                    "metadata",
+                                    Map.of("name", "hcp-manifests"),
+                                    "data",
+                                    Map.of("applied", String.join("\n", applied))));
+                }
+            }
+        }
+        return problems;
+    }
+
+    private void apply(ManifestSet set, Manifest manifest) {
+        requireWithin(LONGEST_APPLY);
+        StepActivity.show(manifest + " of " + set);
+        boolean unused = time.until(
+                time.left(definitionsServedBy), () -> discovery.path(manifest).isPresent());
+        String path = discovery
+                .path(manifest)
+                .orElseThrow(
+                        () -> refused(
+                                set,
+                                manifest,
+                                "the tenant does not serve this kind in " + manifest.apiVersion(),
+                                "correct apiVersion and kind, or add the CustomResourceDefinition to this source or an earlier one"));
+        ManifestSet other = set.isReconciled() ? owners.putIfAbsent(path, set) : null;
+        if (other != null) {
+            throw refused(set, manifest, other + " has it already", "describe each object once");
+        }
+        HttpAnswer answer = api.send("PATCH", path + APPLY, manifest.text());
+        if (!answer.isSuccess()) {
+            boolean secret = set.isSecret() || manifest.kind().equals("Secret"); // the message can quote values
+            throw refused(
+                    set,
+                    manifest,
+                    "the tenant answered " + (secret ? String.valueOf(answer.code()) : answer.problem()),
+                    "correct the manifest; kubectl apply --server-side --dry-run=server in the tenant shows the whole answer");
+        }
+        if (manifest.isDefinition()) {
+            definitionsServedBy = time.nanoTime() + UNTIL_SERVED.toNanos();
+        }
+    }
+
+    private static void collect(List<HcpException> problems, Runnable work) {
+        try {
+            work.run();
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.BLOCKED) {
+                throw e;
+            }
+            problems.add(e);
+        }
+    }
+
+    private void requireWithin(Duration limit) {
+        if (time.left(begun + limit.toNanos()).isZero()) {
+            throw new HcpException(
+                    ErrorKind.TIMEOUT,
+                    "the tenant took more than " + limit + " for its manifests",
+                    "look for slow admission webhooks in the tenant");
+        }
+    }
+
+    private static HcpException refused(ManifestSet set, Manifest manifest, String problem, String remedy) {
+        return new HcpException(ErrorKind.BLOCKED, manifest + " of " + set + " was not applied: " + problem, remedy);
+    }
+}

@@ -1,0 +1,130 @@
+package io.hcp.core.internal.cluster.manifests;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.form.Models;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.DumpSettings;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Present;
+import org.snakeyaml.engine.v2.api.lowlevel.Serialize;
+import org.snakeyaml.engine.v2.common.NonPrintableStyle;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.nodes.MappingNode;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
+import org.snakeyaml.engine.v2.nodes.ScalarNode;
+import org.snakeyaml.engine.v2.nodes.SequenceNode;
+import org.snakeyaml.engine.v2.nodes.Tag;
+
+/**
+ * Splits a file into objects. Values are not interpreted, so that {@code 0644} and {@code yes} mean what they mean to {@code kubectl}.
+ * Errors never quote the file. Pure.
+ *
+ * @param file where the text is from, for messages
+ */
+record ManifestParser(String file) {
+    private static final Pattern API_VERSION = Pattern.compile("([a-z0-9][-a-z0-9.]*/)?[a-z][-a-z0-9]*");
+    /** What the API server takes as a segment of a path. */
+    private static final Pattern SEGMENT = Pattern.compile("(?!\\.\\.?$)[^/%\\n]{1,253}");
+    /** What {@code kubectl get} adds, and another cluster refuses. */
+    private static final Set<String> OF_SERVER =
+            Set.of("uid", "resourceVersion", "managedFields", "creationTimestamp", "generation");
+
+    private static final DumpSettings OUTPUT = DumpSettings.builder()
+            .setSplitLines(false)
+            .setExplicitStart(true)
+            .setNonPrintableStyle(NonPrintableStyle.ESCAPE)
+            .build();
+
+    List<Manifest> parse(String text) {
+        String content = text.startsWith("\uFEFF") ? text.substring(1) : text;
+        // JSON can be indented with tabs, and has none in its strings.
+        String yaml = Models.read(content.strip()).isEmpty() ? content : content.replace('\t', ' ');
+        List<Manifest> manifests = new ArrayList<>();
+        try {
+            new Compose(LoadSettings.builder().build())
+                    .composeAllFromString(yaml)
+                    .forEach(document -> add(document, manifests));
+        } catch (MarkedYamlEngineException e) {
+            throw invalid("is not valid YAML"
+                    + e.getProblemMark()
+                            .map(mark -> " at line " + (mark.getLine() + 1))
+                            .orElse(""));
+        } catch (YamlEngineException
+                | IllegalArgumentException
+                | StackOverflowError e) { // also bad escapes, deep nesting
+            throw invalid("is not YAML, or has too many aliases or levels");
+        }
+        return manifests;
+    }
+
+    private void add(Node document, List<Manifest> manifests) {
+        if (document.getTag().equals(Tag.NULL)) {
+            return;
+        }
+        if (require(document, SEGMENT, "kind").endsWith("List")
+                && at(document, "items") instanceof SequenceNode items) {
+            items.getValue().forEach(item -> manifests.add(manifest(item)));
+        } else {
+            manifests.add(manifest(document));
+        }
+    }
+
+    private Manifest manifest(Node object) {
+        if (at(object, "metadata") instanceof MappingNode metadata) {
+            metadata.getValue().removeIf(field -> OF_SERVER.contains(text(field.getKeyNode())));
+        }
+        return new Manifest(
+                require(object, API_VERSION, "apiVersion"),
+                require(object, SEGMENT, "kind"),
+                text(at(object, "metadata", "namespace")).isEmpty()
+                        ? ""
+                        : require(object, SEGMENT, "metadata", "namespace"),
+                require(object, SEGMENT, "metadata", "name"),
+                new Present(OUTPUT)
+                        .emitToString(new Serialize(OUTPUT).serializeOne(object).iterator()));
+    }
+
+    private String require(Node object, Pattern form, String... path) {
+        String value = text(at(object, path));
+        if (!form.matcher(value).matches()) {
+            throw invalid("has an object without a valid " + String.join(".", path)
+                    + object.getStartMark()
+                            .map(mark -> " at line " + (mark.getLine() + 1))
+                            .orElse(""));
+        }
+        return value;
+    }
+
+    private static @Nullable Node at(Node object, String... path) {
+        Node found = object;
+        for (String key : path) {
+            found = found instanceof MappingNode map
+                    ? map.getValue().stream()
+                            .filter(field -> key.equals(text(field.getKeyNode())))
+                            .map(NodeTuple::getValueNode)
+                            .findFirst()
+                            .orElse(null)
+                    : null;
+        }
+        return found;
+    }
+
+    private static String text(@Nullable Node node) {
+        return node instanceof ScalarNode scalar && !scalar.getTag().equals(Tag.NULL) ? scalar.getValue() : "";
+    }
+
+    private HcpException invalid(String problem) {
+        return new HcpException(
+                ErrorKind.BLOCKED,
+                ManifestSet.FIELD + file + " " + problem,
+                "correct or remove the entry: each one has to be a file that kubectl apply takes");
+    }
+}

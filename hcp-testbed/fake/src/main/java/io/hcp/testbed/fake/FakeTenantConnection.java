@@ -1,0 +1,127 @@
+package io.hcp.testbed.fake;
+
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.yaml.JsonText;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/**
+ * The API of a simulated tenant, as far as the library calls it: objects by path, lists by one label, discovery of some built-in kinds,
+ * and tokens. Applying replaces the whole object.
+ */
+record FakeTenantConnection(InsideTenants inside, String tenant, Instant now) implements TenantConnection {
+    private static final HttpAnswer NOT_FOUND = new HttpAnswer(404, "{\"message\": \"not found\"}");
+    private static final Pattern BUILT_IN = Pattern.compile(
+            ".*/clusterroles/(cluster-admin|admin|edit|view)|/api/v1/namespaces/(default|kube-system|kube-public)");
+    private static final Pattern NAMESPACED = Pattern.compile("/namespaces/([^/]+)/");
+    private static final Pattern SELECTOR = Pattern.compile("labelSelector=([^=&]+)(?:=([^&]+))?");
+    private static final int SHORTEST_TOKEN = 600;
+    private static final Map<String, List<String>> KINDS = Map.of(
+            "/api/v1", List.of("Namespace", "ConfigMap", "Secret", "Service", "ServiceAccount"),
+            "/apis/apps/v1", List.of("Deployment", "DaemonSet"),
+            "/apis/rbac.authorization.k8s.io/v1", List.of("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"));
+
+    @Override
+    public HttpAnswer send(String method, String target, String body) {
+        String path = URI.create(target).getPath();
+        String query = String.valueOf(URI.create(target).getQuery());
+        return switch (method) {
+            case "GET" -> read(path, query);
+            case "DELETE" -> remove(path);
+            case "PATCH" -> store(path, parse(body), query.contains("dryRun"));
+            case "POST" -> path.endsWith("/token") ? token(path, parse(body)) : post(path, parse(body));
+            default -> throw new IllegalArgumentException(method);
+        };
+    }
+
+    private HttpAnswer read(String path, String query) {
+        Matcher selector = SELECTOR.matcher(query);
+        if (selector.find()) {
+            return ok(Map.of(
+                    "items",
+                    inside.list(tenant, path).stream()
+                            .map(Models::read)
+                            .filter(object -> {
+                                String value = Models.text(object, "metadata", "labels", selector.group(1));
+                                return selector.group(2) == null ? !value.isEmpty() : value.equals(selector.group(2));
+                            })
+                            .toList()));
+        }
+        if (KINDS.containsKey(path)) {
+            return ok(Map.of(
+                    "resources",
+                    KINDS.get(path).stream()
+                            .map(kind -> Map.of(
+                                    "kind",
+                                    kind,
+                                    "name",
+                                    kind.toLowerCase(Locale.ROOT) + "s",
+                                    "namespaced",
+                                    !kind.matches("Namespace|Cluster.*")))
+                            .toList()));
+        }
+        return inside.read(tenant, path)
+                .map(json -> new HttpAnswer(200, json))
+                .orElse(BUILT_IN.matcher(path).matches() ? ok(Map.of()) : NOT_FOUND);
+    }
+
+    private HttpAnswer remove(String path) {
+        HttpAnswer before = read(path, "");
+        inside.change(tenant, path, Optional.empty());
+        return before;
+    }
+
+    private HttpAnswer post(String collection, Map<String, Object> object) {
+        String path = collection + "/" + Models.text(object, "metadata", "name");
+        return get(path).isPresent() ? new HttpAnswer(409, "already exists") : store(path, object, false);
+    }
+
+    private HttpAnswer store(String path, Map<String, Object> object, boolean dryRun) {
+        Matcher namespace = NAMESPACED.matcher(path);
+        if (namespace.find() && get("/api/v1/namespaces/" + namespace.group(1)).isEmpty()) {
+            return NOT_FOUND;
+        }
+        if (!dryRun) {
+            inside.change(tenant, path, Optional.of(JsonText.write(object)));
+        }
+        return ok(object);
+    }
+
+    /** The token is the path of its ServiceAccount. */
+    private HttpAnswer token(String path, Map<String, Object> request) {
+        String account = path.substring(0, path.lastIndexOf('/'));
+        if (!(request.get("spec") instanceof Map<?, ?> spec
+                && spec.get("expirationSeconds") instanceof Number seconds
+                && seconds.longValue() >= SHORTEST_TOKEN)) {
+            return new HttpAnswer(422, "may not specify a duration less than 10 minutes");
+        }
+        return get(account).isEmpty()
+                ? NOT_FOUND
+                : ok(Map.of(
+                        "status",
+                        Map.of(
+                                "token",
+                                account,
+                                "expirationTimestamp",
+                                now.plusSeconds(seconds.longValue()).toString())));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, Object> parse(String body) {
+        return (Map<String, Object>) new Load(LoadSettings.builder().build()).loadFromString(body);
+    }
+
+    private static HttpAnswer ok(Map<String, ?> body) {
+        return new HttpAnswer(200, JsonText.write(body));
+    }
+}
