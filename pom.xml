@@ -23,6 +23,7 @@
     <module>hcp-core</module>
     <module>hcp-datastore</module>
     <module>hcp-micrometer</module>
+    <module>hcp-operator</module>
     <module>hcp-testbed/fake</module>
     <module>hcp-testbed</module>
     <module>examples</module>

@@ -80,6 +80,11 @@
       </dependency>
       <dependency>
         <groupId>io.hcp</groupId>
+        <artifactId>hcp-operator</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hcp</groupId>
         <artifactId>hcp-fake</artifactId>
         <version>${project.version}</version>
       </dependency>

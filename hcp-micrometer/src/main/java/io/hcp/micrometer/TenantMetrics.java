@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -124,16 +125,36 @@ public final class TenantMetrics implements AutoCloseable {
      * @throws IllegalArgumentException if the period is zero or negative
      */
     public static TenantMetrics bind(HostedControlPlanes hcp, MeterRegistry registry, Duration period) {
-        TenantMetrics metrics = new TenantMetrics(hcp::meter, hcp::certificateExpiries, Clock.systemUTC(), registry);
-        Future<?> unused =
-                metrics.scheduler.scheduleAtFixedRate(metrics::measure, 0, period.toMillis(), TimeUnit.MILLISECONDS);
-        return metrics;
+        return schedule(hcp, registry, period, metrics -> metrics.measure());
+    }
+
+    /**
+     * Begins to report only when certificates expire, once a minute. On the kubernetes backend that is one request for all tenants.
+     *
+     * @param hcp whose tenants; not closed here
+     * @param registry where the meters go; not closed here
+     * @return close it to take the gauges away
+     */
+    public static TenantMetrics bindCertificates(HostedControlPlanes hcp, MeterRegistry registry) {
+        return schedule(hcp, registry, PERIOD, metrics -> metrics.measure(metrics::readExpiries));
+    }
+
+    private static TenantMetrics schedule(
+            HostedControlPlanes hcp, MeterRegistry registry, Duration period, Consumer<TenantMetrics> task) {
+        TenantMetrics created = new TenantMetrics(hcp::meter, hcp::certificateExpiries, Clock.systemUTC(), registry);
+        Future<?> unused = created.scheduler.scheduleAtFixedRate(
+                () -> task.accept(created), 0, period.toMillis(), TimeUnit.MILLISECONDS);
+        return created;
     }
 
     /** Measures once: the first time takes the first reading alone. */
     void measure() {
+        measure(this::read);
+    }
+
+    private void measure(Runnable reading) {
         try {
-            sampling.record(this::read);
+            sampling.record(reading);
         } catch (RuntimeException e) { // the next period is another try
             if (!scheduler.isShutdown()) {
                 failures.increment();
@@ -142,8 +163,12 @@ public final class TenantMetrics implements AutoCloseable {
         }
     }
 
-    private synchronized void read() {
+    private synchronized void readExpiries() {
         gauges.showExpiries(expiries.get(), clock);
+    }
+
+    private synchronized void read() {
+        readExpiries();
         UsageMeter known = meter;
         if (known == null) {
             meter = meters.get();

@@ -1,0 +1,2747 @@
+# Generated from the library by ChartTest. Do not edit.
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: tenantcontrolplanes.hcp.io
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '6'
+spec:
+  group: hcp.io
+  scope: Namespaced
+  names:
+    kind: TenantControlPlane
+    listKind: TenantControlPlaneList
+    plural: tenantcontrolplanes
+    singular: tenantcontrolplane
+    shortNames:
+    - tcp
+    categories:
+    - hcp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+      scale:
+        specReplicasPath: '.spec.controlPlane.replicas'
+        statusReplicasPath: '.status.replicas'
+        labelSelectorPath: '.status.selector'
+    additionalPrinterColumns:
+    - name: Version
+      type: string
+      jsonPath: '.status.version'
+    - name: Phase
+      type: string
+      jsonPath: '.status.phase'
+    - name: Ready
+      type: string
+      jsonPath: '.status.conditions[?(@.type=="Ready")].status'
+    - name: Step
+      type: string
+      jsonPath: '.status.step'
+    - name: Endpoint
+      type: string
+      jsonPath: '.status.endpoint'
+    - name: Replicas
+      type: integer
+      jsonPath: '.status.readyReplicas'
+    - name: Certificate expiry
+      type: string
+      jsonPath: '.status.certificateExpiry'
+      priority: 1
+    - name: Reason
+      type: string
+      jsonPath: '.status.conditions[?(@.type=="Ready")].reason'
+      priority: 1
+    - name: Age
+      type: date
+      jsonPath: '.metadata.creationTimestamp'
+    schema:
+      openAPIV3Schema:
+        description: A tenant's whole Kubernetes control plane, run as pods of this
+          cluster.
+        properties:
+          apiVersion:
+            description: The version of this resource's form.
+            type: string
+          kind:
+            description: The kind of this resource.
+            type: string
+          metadata:
+            properties:
+              name:
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+            type: object
+          spec:
+            description: What the tenant shall be.
+            properties:
+              tenantId:
+                description: Names the tenant in its datastore; chosen at creation
+                  if unset, and never changed.
+                maxLength: 40
+                pattern: '^(?:[a-z][a-z0-9]{7,39})$'
+                type: string
+                x-kubernetes-validations:
+                - rule: self == oldSelf
+                  message: use the present value, which is kept for the tenant's life,
+                    or make another tenant
+              controlPlane:
+                description: How the programs of the control plane run.
+                properties:
+                  replicas:
+                    description: How many copies of the control plane run; chosen
+                      at creation if unset.
+                    format: int32
+                    maximum: 9
+                    minimum: 1
+                    type: integer
+                  apiServer:
+                    description: kube-apiserver.
+                    properties:
+                      extraArgs:
+                        additionalProperties:
+                          type: string
+                        description: More flags of the program, without the leading
+                          dashes; those that hcp sets are refused.
+                        type: object
+                      resources:
+                        description: What the program is given of a node.
+                        properties:
+                          requests:
+                            description: What is kept for it; chosen at creation if
+                              unset.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                          limits:
+                            description: What it cannot exceed; default nothing.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                        type: object
+                    type: object
+                  controllerManager:
+                    description: kube-controller-manager.
+                    properties:
+                      extraArgs:
+                        additionalProperties:
+                          type: string
+                        description: More flags of the program, without the leading
+                          dashes; those that hcp sets are refused.
+                        type: object
+                      resources:
+                        description: What the program is given of a node.
+                        properties:
+                          requests:
+                            description: What is kept for it; chosen at creation if
+                              unset.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                          limits:
+                            description: What it cannot exceed; default nothing.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                        type: object
+                    type: object
+                  scheduler:
+                    description: kube-scheduler.
+                    properties:
+                      extraArgs:
+                        additionalProperties:
+                          type: string
+                        description: More flags of the program, without the leading
+                          dashes; those that hcp sets are refused.
+                        type: object
+                      resources:
+                        description: What the program is given of a node.
+                        properties:
+                          requests:
+                            description: What is kept for it; chosen at creation if
+                              unset.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                          limits:
+                            description: What it cannot exceed; default nothing.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                        type: object
+                    type: object
+                  kine:
+                    description: kine, beside each API server of a tenant in PostgreSQL.
+                    properties:
+                      resources:
+                        description: What the program is given of a node.
+                        properties:
+                          requests:
+                            description: What is kept for it; chosen at creation if
+                              unset.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                          limits:
+                            description: What it cannot exceed; default nothing.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                        type: object
+                    type: object
+                  konnectivityServer:
+                    description: The server of the tunnel, beside each API server.
+                    properties:
+                      resources:
+                        description: What the program is given of a node.
+                        properties:
+                          requests:
+                            description: What is kept for it; chosen at creation if
+                              unset.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                          limits:
+                            description: What it cannot exceed; default nothing.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                        type: object
+                    type: object
+                  pods:
+                    description: Where the pods run, and what is written on them;
+                      they are spread over nodes without being told.
+                    properties:
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: The labels that a node must have.
+                        type: object
+                      tolerations:
+                        description: The taints of nodes that do not matter.
+                        items:
+                          description: A taint that does not matter.
+                          properties:
+                            key:
+                              description: 'The key of the taint; unset: every key,
+                                only with operator Exists.'
+                              type: string
+                            operator:
+                              description: How it is compared; default Equal.
+                              enum:
+                              - Equal
+                              - Exists
+                              type: string
+                            value:
+                              description: The value of the taint; not with operator
+                                Exists.
+                              type: string
+                            effect:
+                              description: Which effect; default each.
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            tolerationSeconds:
+                              description: For how long; default for ever; only with
+                                effect NoExecute.
+                              format: int64
+                              type: integer
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      priorityClassName:
+                        description: A PriorityClass of this cluster.
+                        type: string
+                      runtimeClassName:
+                        description: A RuntimeClass of this cluster.
+                        type: string
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: More labels of the pods.
+                        type: object
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: More annotations of the pods.
+                        type: object
+                      userIds:
+                        description: 'Where user and group ids come from; chosen at
+                          creation if unset: FromNamespace in OpenShift, else Fixed.'
+                        enum:
+                        - Fixed
+                        - FromNamespace
+                        type: string
+                    type: object
+                  registrySettings:
+                    description: Where the images of the programs come from.
+                    properties:
+                      registry:
+                        description: The registry, with a path if the images have
+                          one there; default registry.k8s.io.
+                        type: string
+                      imagePullPolicy:
+                        description: When nodes fetch images; default IfNotPresent.
+                        enum:
+                        - Always
+                        - IfNotPresent
+                        - Never
+                        type: string
+                      imageDigests:
+                        additionalProperties:
+                          maxLength: 71
+                          pattern: '^(?:sha256:[0-9a-f]{64})$'
+                          type: string
+                        description: 'Which content images must have: sha256:... by
+                          name and tag, such as kube-apiserver:v1.36.3.'
+                        type: object
+                      imagePullSecrets:
+                        description: The Secrets with which images are fetched.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  startupTimeout:
+                    description: How long a program may take to start before it is
+                      started again; default 5m.
+                    maxLength: 100
+                    pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('1m') && duration(self) <=
+                        duration('1h')
+                      message: use 1m to 1h
+                    - rule: duration(self).getMilliseconds() % 1000 == 0
+                      message: use whole seconds
+                type: object
+              kubernetes:
+                description: The Kubernetes that the tenant gets.
+                properties:
+                  version:
+                    description: The release, for example 1.36.3; it can be raised
+                      by one minor at a time, and goes back only while it has never
+                      served.
+                    maxLength: 12
+                    pattern: '^(?:v?\d{1,3}\.\d{1,3}\.\d{1,3})$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: int(self.replace('v', '').split('.')[0]) < int(oldSelf.replace('v',
+                        '').split('.')[0]) || (int(self.replace('v', '').split('.')[0])
+                        == int(oldSelf.replace('v', '').split('.')[0]) && int(self.replace('v',
+                        '').split('.')[1]) <= int(oldSelf.replace('v', '').split('.')[1])
+                        + 1)
+                      message: use a release of the next minor first
+                  featureGates:
+                    additionalProperties:
+                      type: boolean
+                    description: Feature gates of all components, by name.
+                    type: object
+                  admissionPlugins:
+                    description: The API server's admission plugins, beside its defaults.
+                    properties:
+                      enabled:
+                        description: Plugins to switch on, for example AlwaysPullImages.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: set
+                      disabled:
+                        description: Default plugins to switch off.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: set
+                    type: object
+                  authentication:
+                    description: Who else can tell who a user is.
+                    properties:
+                      jwt:
+                        description: Issuers whose tokens are accepted beside the
+                          tenant's own.
+                        items:
+                          description: An issuer of tokens.
+                          properties:
+                            issuer:
+                              description: Who issues the tokens.
+                              properties:
+                                url:
+                                  description: 'The issuer, as claim iss has it: an
+                                    https URL without query and fragment.'
+                                  maxLength: 2048
+                                  pattern: '^(?:[hH][tT][tT][pP][sS]://[^/@?#]+(?:/[^?#]*)?)$'
+                                  type: string
+                                discoveryURL:
+                                  description: Where the discovery document is, if
+                                    not at the issuer's URL.
+                                  maxLength: 2048
+                                  pattern: '^(?:(?:[hH][tT][tT][pP][sS]://[^/@?#]+(?:/[^?#]*)?)?)$'
+                                  type: string
+                                audiences:
+                                  description: Who a token may be for, as claim aud
+                                    has it.
+                                  items:
+                                    minLength: 1
+                                    type: string
+                                  minItems: 1
+                                  type: array
+                                  x-kubernetes-list-type: set
+                                certificateAuthority:
+                                  description: The certificates that the issuer's
+                                    own may end in, as PEM.
+                                  type: string
+                              required:
+                              - url
+                              - audiences
+                              type: object
+                              x-kubernetes-validations:
+                              - rule: '!has(self.discoveryURL) || self.discoveryURL
+                                  != self.url'
+                                message: 'leave discoveryURL out: the issuer''s URL
+                                  is the default'
+                            claimMappings:
+                              description: What tokens say of a user.
+                              properties:
+                                username:
+                                  description: 'What a user is called; default claim
+                                    sub, with the URL and #.'
+                                  properties:
+                                    claim:
+                                      description: The claim, for example email.
+                                      type: string
+                                    prefix:
+                                      description: What is put before the claim's
+                                        value; required with claim, and may be empty.
+                                      type: string
+                                    expression:
+                                      description: An expression in CEL, for example
+                                        'oidc:' + claims.email.
+                                      type: string
+                                  type: object
+                                  x-kubernetes-validations:
+                                  - rule: '(has(self.claim) && self.claim != '''')
+                                      != (has(self.expression) && self.expression
+                                      != '''')'
+                                    message: set claim or expression, and not both
+                                  - rule: '(has(self.claim) && self.claim != '''')
+                                      == has(self.prefix)'
+                                    message: set prefix with claim, to empty text
+                                      if names need none, and leave it out with expression
+                                groups:
+                                  description: What groups a user is in; default none.
+                                  properties:
+                                    claim:
+                                      description: The claim, for example email.
+                                      type: string
+                                    prefix:
+                                      description: What is put before the claim's
+                                        value; required with claim, and may be empty.
+                                      type: string
+                                    expression:
+                                      description: An expression in CEL, for example
+                                        'oidc:' + claims.email.
+                                      type: string
+                                  type: object
+                                  x-kubernetes-validations:
+                                  - rule: '(has(self.claim) && self.claim != '''')
+                                      != (has(self.expression) && self.expression
+                                      != '''')'
+                                    message: set claim or expression, and not both
+                                  - rule: '(has(self.claim) && self.claim != '''')
+                                      == has(self.prefix)'
+                                    message: set prefix with claim, to empty text
+                                      if names need none, and leave it out with expression
+                                uid:
+                                  description: The id of a user; default none.
+                                  properties:
+                                    claim:
+                                      description: The claim, for example sub.
+                                      type: string
+                                    expression:
+                                      description: An expression in CEL, for example
+                                        claims.sub.
+                                      type: string
+                                  type: object
+                                  x-kubernetes-validations:
+                                  - rule: '(has(self.claim) && self.claim != '''')
+                                      != (has(self.expression) && self.expression
+                                      != '''')'
+                                    message: set claim or expression, and not both
+                                extra:
+                                  description: What else is known of a user; default
+                                    nothing.
+                                  items:
+                                    description: 'An entry: its key, and an expression.'
+                                    properties:
+                                      key:
+                                        description: The key, lower-case with a domain
+                                          as prefix, for example example.com/tenant.
+                                        type: string
+                                      valueExpression:
+                                        description: An expression in CEL for its
+                                          values, for example claims.tenant.
+                                        type: string
+                                    required:
+                                    - key
+                                    - valueExpression
+                                    type: object
+                                  maxItems: 32
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            claimValidationRules:
+                              description: What every token has to meet.
+                              items:
+                                description: 'A rule: a claim with its value, or an
+                                  expression.'
+                                properties:
+                                  claim:
+                                    description: The claim to compare.
+                                    type: string
+                                  requiredValue:
+                                    description: The value that the claim must have.
+                                    type: string
+                                  expression:
+                                    description: An expression in CEL that must be
+                                      true.
+                                    type: string
+                                  message:
+                                    description: What the API server logs if the expression
+                                      is false.
+                                    type: string
+                                type: object
+                                x-kubernetes-validations:
+                                - rule: '(has(self.claim) && self.claim != '''') !=
+                                    (has(self.expression) && self.expression != '''')'
+                                  message: set claim or expression, and not both
+                                - rule: '(has(self.claim) && self.claim != '''') ==
+                                    has(self.requiredValue)'
+                                  message: set requiredValue with claim, and leave
+                                    it out with expression
+                                - rule: '!(has(self.claim) && self.claim != '''')
+                                    || !(has(self.message) && self.message != '''')'
+                                  message: 'leave message out: it goes with expressions'
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            userValidationRules:
+                              description: What every user has to meet.
+                              items:
+                                description: 'A rule: an expression.'
+                                properties:
+                                  expression:
+                                    description: An expression in CEL that must be
+                                      true.
+                                    minLength: 1
+                                    type: string
+                                  message:
+                                    description: What the API server logs if the expression
+                                      is false.
+                                    type: string
+                                required:
+                                - expression
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - issuer
+                          type: object
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      anonymousAccess:
+                        description: Which requests without credentials are looked
+                          at; default Everywhere.
+                        enum:
+                        - Everywhere
+                        - HealthAndJoining
+                        type: string
+                    type: object
+                  serviceAccountIssuer:
+                    description: The issuer of the tokens of ServiceAccounts, an https
+                      URL; default one that only the tenant knows.
+                    maxLength: 2048
+                    pattern: '^(?:[hH][tT][tT][pP][sS]://[^/@?#]+(?:/[^?#]*)?)$'
+                    type: string
+                  acceptedServiceAccountIssuers:
+                    description: Other issuers of ServiceAccounts whose tokens are
+                      accepted; former ones are added.
+                    items:
+                      maxLength: 2048
+                      pattern: '^(?:[hH][tT][tT][pP][sS]://[^/@?#]+(?:/[^?#]*)?)$'
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  auditPolicy:
+                    description: What the audit log tells; without it there is none.
+                    properties:
+                      omitStages:
+                        description: Stages that are not logged.
+                        items:
+                          enum:
+                          - RequestReceived
+                          - ResponseStarted
+                          - ResponseComplete
+                          - Panic
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: set
+                      omitManagedFields:
+                        description: Whether the managed fields of objects are left
+                          out.
+                        type: boolean
+                      rules:
+                        description: The rules, in the order in which they are tried.
+                        items:
+                          description: A rule; what it leaves open is all.
+                          properties:
+                            level:
+                              description: How much is logged.
+                              enum:
+                              - None
+                              - Metadata
+                              - Request
+                              - RequestResponse
+                              type: string
+                            users:
+                              description: The users.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: set
+                            userGroups:
+                              description: The groups, one of which the user is in.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: set
+                            verbs:
+                              description: The verbs, for example create.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: set
+                            resources:
+                              description: The resources; not together with nonResourceURLs.
+                              items:
+                                description: Resources of one API group.
+                                properties:
+                                  group:
+                                    description: The API group; default the core group.
+                                    maxLength: 253
+                                    pattern: '^(?:|\*|[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                  resources:
+                                    description: For example pods, pods/log or pods/*;
+                                      default all of the group.
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: set
+                                  resourceNames:
+                                    description: The names of the objects.
+                                    items:
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: set
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            namespaces:
+                              description: The namespaces; the empty name is for objects
+                                outside of them.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: set
+                            nonResourceURLs:
+                              description: Paths, for example /healthz*.
+                              items:
+                                pattern: '^(?:\*|/[^*]*\*?)$'
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: set
+                            omitStages:
+                              description: Stages that are not logged, beside those
+                                of the policy.
+                              items:
+                                enum:
+                                - RequestReceived
+                                - ResponseStarted
+                                - ResponseComplete
+                                - Panic
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: set
+                            omitManagedFields:
+                              description: Whether managed fields are left out; default
+                                as the policy says.
+                              type: boolean
+                          required:
+                          - level
+                          type: object
+                          x-kubernetes-validations:
+                          - rule: '!has(self.nonResourceURLs) || self.nonResourceURLs.size()
+                              == 0 || ((!has(self.resources) || self.resources.size()
+                              == 0) && (!has(self.namespaces) || self.namespaces.size()
+                              == 0))'
+                            message: 'use a rule of its own for nonResourceURLs: this
+                              one is about resources or namespaces'
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  encryptionAtRest:
+                    description: What is encrypted before it is stored; default nothing.
+                    properties:
+                      provider:
+                        description: How it is encrypted; default secretbox.
+                        enum:
+                        - secretbox
+                        - aesgcm
+                        - aescbc
+                        type: string
+                      resources:
+                        description: What is encrypted, for example configmaps or
+                          widgets.example.com; default secrets.
+                        items:
+                          pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\..*)?|\*\..*)$'
+                          type: string
+                        maxItems: 256
+                        type: array
+                        x-kubernetes-list-type: set
+                    type: object
+                required:
+                - version
+                type: object
+              networkProfile:
+                description: Where the control plane is reached, and what addresses
+                  its cluster uses.
+                properties:
+                  exposure:
+                    description: The type of the Service that the API server is reached
+                      by.
+                    enum:
+                    - LoadBalancer
+                    - NodePort
+                    - ClusterIP
+                    type: string
+                  loadBalancerClass:
+                    description: The class of the load balancer; only with exposure
+                      LoadBalancer.
+                    maxLength: 317
+                    pattern: '^(?:(?:[a-z0-9](?:[-a-z0-9.]{0,251}[a-z0-9])?/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)$'
+                    type: string
+                  loadBalancerSourceRanges:
+                    description: From where the load balancer accepts connections;
+                      default everywhere; only with exposure LoadBalancer.
+                    items:
+                      maxLength: 43
+                      type: string
+                      x-kubernetes-validations:
+                      - rule: isCIDR(self) && cidr(self) == cidr(self).masked()
+                        message: write the first address of a range and its length,
+                          for example 10.96.0.0/12
+                    maxItems: 256
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  serviceLabels:
+                    additionalProperties:
+                      type: string
+                    description: More labels of the Service that the API server is
+                      reached by.
+                    type: object
+                  serviceAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: More annotations of that Service, for example for
+                      a load balancer; if one asks for an address, loadBalancerIP
+                      is not set.
+                    type: object
+                  address:
+                    description: The address at which the API server is reached; chosen
+                      at creation if unset.
+                    maxLength: 39
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: isIP(self)
+                      message: write an IPv4 or IPv6 address, for example 192.0.2.1
+                        or 2001:db8::1
+                    - rule: '!isIP(self) || !ip(self).isUnspecified()'
+                      message: use the address of one machine
+                  hostname:
+                    description: The name at which the API server is reached; default
+                      that of a load balancer without an address.
+                    type: string
+                  port:
+                    description: The port of the API server; chosen at creation if
+                      unset.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  nodePort:
+                    description: The port of the nodes if clients use another one;
+                      only with exposure NodePort.
+                    format: int32
+                    maximum: 65535
+                    minimum: 1
+                    type: integer
+                  certSANs:
+                    description: More DNS names and addresses of the API server, for
+                      its certificate.
+                    items:
+                      maxLength: 255
+                      pattern: '^(?:(?:\*\.)?[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*|[0-9a-fA-F:]+)$'
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: set
+                  namedCertificates:
+                    description: Secrets with more certificates of the API server,
+                      shown to who connects to a name in them.
+                    items:
+                      maxLength: 253
+                      pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  serviceCidrs:
+                    description: 'Where the addresses of Services come from: a range,
+                      or one of each family; cannot be changed.'
+                    items:
+                      maxLength: 43
+                      type: string
+                      x-kubernetes-validations:
+                      - rule: isCIDR(self) && cidr(self) == cidr(self).masked()
+                        message: write the first address of a range and its length,
+                          for example 10.96.0.0/12
+                    maxItems: 2
+                    type: array
+                    x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
+                        != cidr(self[1]).ip().family()
+                      message: use one range, or one of each family
+                    - rule: self.map(c, cidr(c)) == oldSelf.map(c, cidr(c))
+                      message: use the present value, which is kept for the tenant's
+                        life, or make another tenant
+                  podCidrs:
+                    description: Where the addresses of pods come from, of the families
+                      of serviceCidrs; cannot be changed.
+                    items:
+                      maxLength: 43
+                      type: string
+                      x-kubernetes-validations:
+                      - rule: isCIDR(self) && cidr(self) == cidr(self).masked()
+                        message: write the first address of a range and its length,
+                          for example 10.96.0.0/12
+                    maxItems: 2
+                    type: array
+                    x-kubernetes-list-type: atomic
+                    x-kubernetes-validations:
+                    - rule: self.size() < 2 || !self.all(c, isCIDR(c)) || cidr(self[0]).ip().family()
+                        != cidr(self[1]).ip().family()
+                      message: use one range, or one of each family
+                    - rule: self.map(c, cidr(c)) == oldSelf.map(c, cidr(c))
+                      message: use the present value, which is kept for the tenant's
+                        life, or make another tenant
+                  clusterDomain:
+                    description: The DNS domain of the cluster, which cannot be changed;
+                      default cluster.local.
+                    maxLength: 230
+                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: self == oldSelf
+                      message: use the present value, which is kept for the tenant's
+                        life, or make another tenant
+                  dnsServiceIPs:
+                    description: The addresses of the cluster's DNS; default the tenth
+                      of each Service range.
+                    items:
+                      maxLength: 39
+                      type: string
+                      x-kubernetes-validations:
+                      - rule: isIP(self)
+                        message: write an IPv4 or IPv6 address, for example 192.0.2.1
+                          or 2001:db8::1
+                    maxItems: 2
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  egressPolicy:
+                    description: Where the control plane's pods may connect to; Restricted
+                      keeps them from the under cluster's nodes and pods.
+                    enum:
+                    - Restricted
+                    - Unrestricted
+                    type: string
+                  egressExceptions:
+                    description: Ranges of the under cluster that these pods may connect
+                      to although egress is restricted.
+                    items:
+                      maxLength: 43
+                      type: string
+                      x-kubernetes-validations:
+                      - rule: isCIDR(self) && cidr(self) == cidr(self).masked()
+                        message: write the first address of a range and its length,
+                          for example 10.96.0.0/12
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  underClusterCidrs:
+                    description: The ranges of the under cluster's nodes and pods;
+                      found when egress is first restricted if unset.
+                    items:
+                      maxLength: 43
+                      type: string
+                      x-kubernetes-validations:
+                      - rule: isCIDR(self) && cidr(self) == cidr(self).masked()
+                        message: write the first address of a range and its length,
+                          for example 10.96.0.0/12
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+                x-kubernetes-validations:
+                - rule: '!has(self.loadBalancerClass) || (!has(self.exposure) || self.exposure
+                    == ''LoadBalancer'')'
+                  message: leave loadBalancerClass out, or set exposure to LoadBalancer
+                - rule: '!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size()
+                    == 0 || (!has(self.exposure) || self.exposure == ''LoadBalancer'')'
+                  message: leave loadBalancerSourceRanges out, or set exposure to
+                    LoadBalancer
+                - rule: '!has(self.serviceCidrs) || !has(self.podCidrs) || self.serviceCidrs.size()
+                    == 0 || self.podCidrs.size() == 0 || !self.serviceCidrs.all(c,
+                    isCIDR(c)) || !self.podCidrs.all(c, isCIDR(c)) || self.podCidrs.map(c,
+                    cidr(c).ip().family()) == self.serviceCidrs.map(c, cidr(c).ip().family())'
+                  message: use the families of serviceCidrs for podCidrs, in their
+                    order
+              dataStore:
+                description: Where the tenant's objects are stored.
+                properties:
+                  name:
+                    description: The DataStore of this namespace that it shares with
+                      others; cannot be changed; default an etcd of its own.
+                    maxLength: 40
+                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: self == oldSelf
+                      message: use the present value, which is kept for the tenant's
+                        life, or make another tenant
+                  quota:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: 'How much the tenant may store before it cannot create
+                      objects: 16Mi or more; default any amount.'
+                    exclusiveMaximum: true
+                    maxLength: 30
+                    maximum: 1000000000000000000
+                    minimum: 0
+                    pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                        < 0
+                      message: write a number of bytes below 8192Pi
+                    - rule: quantity(string(self)).compareTo(quantity('16Mi')) >=
+                        0
+                      message: use at least 16Mi
+                  etcd:
+                    description: The tenant's own etcd.
+                    properties:
+                      members:
+                        description: 'How many members it has: 1 or 3, which 1 can
+                          become later; default 1.'
+                        format: int32
+                        type: integer
+                        x-kubernetes-validations:
+                        - rule: self >= oldSelf
+                          message: 'use the present value: members can be added, and
+                            not be taken away'
+                      quotaBackendBytes:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: 'How large the database may grow: 64Mi to 16Gi;
+                          default 2Gi.'
+                        exclusiveMaximum: true
+                        maxLength: 30
+                        maximum: 1000000000000000000
+                        minimum: 0
+                        pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                            < 0
+                          message: write a number of bytes below 8192Pi
+                        - rule: quantity(string(self)).compareTo(quantity('64Mi'))
+                            >= 0 && quantity(string(self)).compareTo(quantity('16Gi'))
+                            <= 0
+                          message: use 64Mi to 16Gi
+                      heartbeatInterval:
+                        description: 'How often the leader tells that it lives: 10ms
+                          to 10s; default 100ms.'
+                        maxLength: 100
+                        pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                        type: string
+                        x-kubernetes-validations:
+                        - rule: duration(self) >= duration('10ms') && duration(self)
+                            <= duration('10s')
+                          message: use 10ms to 10s
+                      electionTimeout:
+                        description: 'How long members wait for the leader: 5 heartbeats
+                          to 50s; default 1s.'
+                        maxLength: 100
+                        pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                        type: string
+                        x-kubernetes-validations:
+                        - rule: duration(self) >= duration('0s') && duration(self)
+                            <= duration('50s')
+                          message: use 0s to 50s
+                      snapshotCount:
+                        description: How many changes are kept in memory before a
+                          snapshot; default 10000.
+                        format: int64
+                        minimum: 1
+                        type: integer
+                      extraArgs:
+                        additionalProperties:
+                          type: string
+                        description: More flags of etcd, without the leading dashes;
+                          those that hcp sets are refused.
+                        type: object
+                      resources:
+                        description: What the program is given of a node.
+                        properties:
+                          requests:
+                            description: What is kept for it; chosen at creation if
+                              unset.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                          limits:
+                            description: What it cannot exceed; default nothing.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                        type: object
+                      storage:
+                        description: The volume of each member, which cannot be changed.
+                        properties:
+                          size:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: 'How large it is: at least twice the quota
+                              of the database; default thrice that and 2Gi.'
+                            exclusiveMaximum: true
+                            maxLength: 30
+                            maximum: 1000000000000000000
+                            minimum: 0
+                            pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                < 0
+                              message: write a number of bytes below 8192Pi
+                            - rule: quantity(string(self)).compareTo(quantity(string(oldSelf)))
+                                == 0
+                              message: use the present value, which is kept for the
+                                tenant's life, or make another tenant
+                          storageClassName:
+                            description: A StorageClass of this cluster.
+                            type: string
+                            x-kubernetes-validations:
+                            - rule: self == oldSelf
+                              message: use the present value, which is kept for the
+                                tenant's life, or make another tenant
+                        type: object
+                      pods:
+                        description: Where the pods run, and what is written on them;
+                          they are spread over nodes without being told.
+                        properties:
+                          nodeSelector:
+                            additionalProperties:
+                              type: string
+                            description: The labels that a node must have.
+                            type: object
+                          tolerations:
+                            description: The taints of nodes that do not matter.
+                            items:
+                              description: A taint that does not matter.
+                              properties:
+                                key:
+                                  description: 'The key of the taint; unset: every
+                                    key, only with operator Exists.'
+                                  type: string
+                                operator:
+                                  description: How it is compared; default Equal.
+                                  enum:
+                                  - Equal
+                                  - Exists
+                                  type: string
+                                value:
+                                  description: The value of the taint; not with operator
+                                    Exists.
+                                  type: string
+                                effect:
+                                  description: Which effect; default each.
+                                  enum:
+                                  - NoSchedule
+                                  - PreferNoSchedule
+                                  - NoExecute
+                                  type: string
+                                tolerationSeconds:
+                                  description: For how long; default for ever; only
+                                    with effect NoExecute.
+                                  format: int64
+                                  type: integer
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
+                          priorityClassName:
+                            description: A PriorityClass of this cluster.
+                            type: string
+                          runtimeClassName:
+                            description: A RuntimeClass of this cluster.
+                            type: string
+                          labels:
+                            additionalProperties:
+                              type: string
+                            description: More labels of the pods.
+                            type: object
+                          annotations:
+                            additionalProperties:
+                              type: string
+                            description: More annotations of the pods.
+                            type: object
+                          userIds:
+                            description: 'Where user and group ids come from; chosen
+                              at creation if unset: FromNamespace in OpenShift, else
+                              Fixed.'
+                            enum:
+                            - Fixed
+                            - FromNamespace
+                            type: string
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - rule: duration(self.?heartbeatInterval.orValue('100ms')) + duration(self.?heartbeatInterval.orValue('100ms'))
+                        + duration(self.?heartbeatInterval.orValue('100ms')) + duration(self.?heartbeatInterval.orValue('100ms'))
+                        + duration(self.?heartbeatInterval.orValue('100ms')) <= duration(self.?electionTimeout.orValue('1s'))
+                      message: use an electionTimeout of at least 5 times the heartbeatInterval
+                type: object
+              pki:
+                description: The certificates and keys of the tenant.
+                properties:
+                  keyAlgorithm:
+                    description: Of what kind new keys are; default ECDSA-P256.
+                    enum:
+                    - ECDSA-P256
+                    - RSA-2048
+                    - RSA-3072
+                    - RSA-4096
+                    type: string
+                  leafValidity:
+                    description: 'How long new certificates are valid: 1h to 8760h
+                      (365 days), the default.'
+                    maxLength: 100
+                    pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('1h') && duration(self) <=
+                        duration('8760h')
+                      message: use 1h to 8760h
+                  authorityValidity:
+                    description: 'How long a new authority is valid: 720h to 262992h
+                      (30 years); default 87600h; cannot be changed.'
+                    maxLength: 100
+                    pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('720h') && duration(self) <=
+                        duration('262992h')
+                      message: use 720h to 262992h
+                    - rule: duration(self) == duration(oldSelf)
+                      message: use the present value, which is kept for the tenant's
+                        life, or make another tenant
+                  authorities:
+                    description: Authorities that the user brings, as Secrets of type
+                      kubernetes.io/tls.
+                    properties:
+                      cluster:
+                        description: The authority of the cluster, its API server
+                          and its clients.
+                        properties:
+                          secretName:
+                            description: The Secret, in the namespace of the tenant;
+                              cannot be changed.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                            x-kubernetes-validations:
+                            - rule: self == oldSelf
+                              message: use the present value, which is kept for the
+                                tenant's life, or make another tenant
+                        type: object
+                      frontProxy:
+                        description: The authority of clients of extension API servers.
+                        properties:
+                          secretName:
+                            description: The Secret, in the namespace of the tenant;
+                              cannot be changed.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                            x-kubernetes-validations:
+                            - rule: self == oldSelf
+                              message: use the present value, which is kept for the
+                                tenant's life, or make another tenant
+                        type: object
+                      etcd:
+                        description: The authority of etcd.
+                        properties:
+                          secretName:
+                            description: The Secret, in the namespace of the tenant;
+                              cannot be changed.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                            x-kubernetes-validations:
+                            - rule: self == oldSelf
+                              message: use the present value, which is kept for the
+                                tenant's life, or make another tenant
+                        type: object
+                    type: object
+                    x-kubernetes-validations:
+                    - rule: '!has(self.cluster) || !has(self.cluster.secretName) ||
+                        !has(self.frontProxy) || !has(self.frontProxy.secretName)
+                        || self.cluster.secretName != self.frontProxy.secretName'
+                      message: 'use an authority of its own for each: whom one authority
+                        trusts, the others must not'
+                    - rule: '!has(self.cluster) || !has(self.cluster.secretName) ||
+                        !has(self.etcd) || !has(self.etcd.secretName) || self.cluster.secretName
+                        != self.etcd.secretName'
+                      message: 'use an authority of its own for each: whom one authority
+                        trusts, the others must not'
+                    - rule: '!has(self.frontProxy) || !has(self.frontProxy.secretName)
+                        || !has(self.etcd) || !has(self.etcd.secretName) || self.frontProxy.secretName
+                        != self.etcd.secretName'
+                      message: 'use an authority of its own for each: whom one authority
+                        trusts, the others must not'
+                type: object
+                x-kubernetes-validations:
+                - rule: '!has(self.leafValidity) || !has(self.authorityValidity) ||
+                    duration(self.leafValidity) < duration(self.authorityValidity)'
+                  message: 'use a leafValidity below authorityValidity: no certificate
+                    outlives the one that signed it'
+              addons:
+                description: What is kept in the tenant for its nodes.
+                properties:
+                  coreDNS:
+                    description: Names for Services and pods.
+                    properties:
+                      enabled:
+                        description: Whether CoreDNS runs in the tenant; default false.
+                        type: boolean
+                    type: object
+                  kubeProxy:
+                    description: Services on nodes.
+                    properties:
+                      enabled:
+                        description: Whether kube-proxy runs on every node; default
+                          false.
+                        type: boolean
+                    type: object
+                  metricsServer:
+                    description: What pods and nodes use, for kubectl top and autoscalers.
+                    properties:
+                      enabled:
+                        description: Whether metrics-server runs in the tenant; default
+                          false.
+                        type: boolean
+                    type: object
+                  konnectivity:
+                    description: The tunnel through which API servers reach nodes
+                      that nobody can dial.
+                    properties:
+                      enabled:
+                        description: 'Whether there is a tunnel; default false: API
+                          servers dial by themselves.'
+                        type: boolean
+                      address:
+                        description: Where agents dial in; given when the tenant is
+                          exposed if unset.
+                        maxLength: 39
+                        type: string
+                        x-kubernetes-validations:
+                        - rule: isIP(self)
+                          message: write an IPv4 or IPv6 address, for example 192.0.2.1
+                            or 2001:db8::1
+                      hostname:
+                        description: The name of the load balancer where agents dial
+                          in, if it has no address.
+                        type: string
+                      port:
+                        description: The port of that address; 8132 if unset, or one
+                          that the under cluster chooses.
+                        format: int32
+                        maximum: 65535
+                        minimum: 1
+                        type: integer
+                      sharesService:
+                        description: Whether agents use the Service and the address
+                          of the API servers; default false.
+                        type: boolean
+                      serviceAnnotations:
+                        additionalProperties:
+                          type: string
+                        description: Annotations of the tunnel's own Service; default
+                          those of the API servers' that ask for no address.
+                        type: object
+                    type: object
+                  manifests:
+                    description: Manifests of your own, applied in this order once
+                      the API is served.
+                    items:
+                      description: Manifests in the tenant's namespace of the under
+                        cluster.
+                      properties:
+                        configMapName:
+                          description: The ConfigMap whose entries are the manifests;
+                            set this or secretName.
+                          maxLength: 253
+                          pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                          type: string
+                        secretName:
+                          description: The Secret of type hcp.io/manifests whose entries
+                            are the manifests.
+                          maxLength: 253
+                          pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                          type: string
+                        policy:
+                          description: Reconcile keeps the objects as described; default
+                            ApplyOnce, which leaves them alone.
+                          enum:
+                          - ApplyOnce
+                          - Reconcile
+                          type: string
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
+              lifecycle:
+                description: What becomes of the tenant in the course of time.
+                properties:
+                  deletionPolicy:
+                    description: What becomes of the data when the tenant is deleted;
+                      default Delete.
+                    enum:
+                    - Delete
+                    - Retain
+                    - Snapshot
+                    type: string
+                  snapshotRecipient:
+                    description: The age recipient that the last snapshot is encrypted
+                      for; needed with deletionPolicy Snapshot.
+                    type: string
+                type: object
+            required:
+            - kubernetes
+            type: object
+            x-kubernetes-validations:
+            - rule: '!oldSelf.?tenantId.hasValue() || self.?tenantId.hasValue()'
+              message: leave tenantId as it is, which is kept for the tenant's life,
+                or make another tenant
+            - rule: '!oldSelf.?networkProfile.?serviceCidrs.hasValue() || self.?networkProfile.?serviceCidrs.hasValue()'
+              message: leave networkProfile.serviceCidrs as it is, which is kept for
+                the tenant's life, or make another tenant
+            - rule: '!oldSelf.?networkProfile.?podCidrs.hasValue() || self.?networkProfile.?podCidrs.hasValue()'
+              message: leave networkProfile.podCidrs as it is, which is kept for the
+                tenant's life, or make another tenant
+            - rule: '!oldSelf.?networkProfile.?clusterDomain.hasValue() || self.?networkProfile.?clusterDomain.hasValue()'
+              message: leave networkProfile.clusterDomain as it is, which is kept
+                for the tenant's life, or make another tenant
+            - rule: oldSelf.?dataStore.?name.hasValue() == self.?dataStore.?name.hasValue()
+              message: leave dataStore.name as it is, which is kept for the tenant's
+                life, or make another tenant
+            - rule: '!oldSelf.?dataStore.?etcd.?storage.?size.hasValue() || self.?dataStore.?etcd.?storage.?size.hasValue()'
+              message: leave dataStore.etcd.storage.size as it is, which is kept for
+                the tenant's life, or make another tenant
+            - rule: '!oldSelf.?dataStore.?etcd.?storage.?storageClassName.hasValue()
+                || self.?dataStore.?etcd.?storage.?storageClassName.hasValue()'
+              message: leave dataStore.etcd.storage.storageClassName as it is, which
+                is kept for the tenant's life, or make another tenant
+            - rule: '!oldSelf.?pki.?authorityValidity.hasValue() || self.?pki.?authorityValidity.hasValue()'
+              message: leave pki.authorityValidity as it is, which is kept for the
+                tenant's life, or make another tenant
+            - rule: oldSelf.?pki.?authorities.?cluster.?secretName.hasValue() == self.?pki.?authorities.?cluster.?secretName.hasValue()
+              message: leave pki.authorities.cluster.secretName as it is, which is
+                kept for the tenant's life, or make another tenant
+            - rule: oldSelf.?pki.?authorities.?frontProxy.?secretName.hasValue() ==
+                self.?pki.?authorities.?frontProxy.?secretName.hasValue()
+              message: leave pki.authorities.frontProxy.secretName as it is, which
+                is kept for the tenant's life, or make another tenant
+            - rule: oldSelf.?pki.?authorities.?etcd.?secretName.hasValue() == self.?pki.?authorities.?etcd.?secretName.hasValue()
+              message: leave pki.authorities.etcd.secretName as it is, which is kept
+                for the tenant's life, or make another tenant
+            - rule: '!oldSelf.?dataStore.?etcd.?members.hasValue() || self.?dataStore.?etcd.?members.hasValue()'
+              message: 'leave dataStore.etcd.members as it is: members can be added,
+                and not be taken away'
+          status:
+            default:
+              observedGeneration: 0
+            description: What was found when somebody last looked.
+            properties:
+              observedGeneration:
+                description: The generation of the spec that was or is being carried
+                  out.
+                format: int64
+                type: integer
+              phase:
+                description: How the tenant is, as one word for people; programs read
+                  the conditions.
+                type: string
+              step:
+                description: The step under way, or the one that failed.
+                type: string
+              version:
+                description: The version that every API server serves.
+                maxLength: 12
+                pattern: '^(?:v?\d{1,3}\.\d{1,3}\.\d{1,3})$'
+                type: string
+              endpoint:
+                description: The URL of the API server.
+                type: string
+              published:
+                description: The URL that Service kubernetes of the tenant was made
+                  to lead to.
+                type: string
+              replicas:
+                description: How many copies of the control plane there are.
+                format: int32
+                type: integer
+              updatedReplicas:
+                description: How many of them are as the spec says.
+                format: int32
+                type: integer
+              readyReplicas:
+                description: How many of them serve.
+                format: int32
+                type: integer
+              selector:
+                description: The labels of the copies' pods.
+                type: string
+              certificateExpiry:
+                description: When the first of the certificates in use expires.
+                format: date-time
+                type: string
+              volumes:
+                description: 'The uids of the claims of etcd''s volumes: others hold
+                  nothing of the tenant.'
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
+              record:
+                description: A copy of annotation hcp.io/record, which is kept beside
+                  the spec.
+                type: string
+              assigned:
+                description: A copy of annotation hcp.io/assigned, which has the fields
+                  that were chosen for the tenant.
+                type: string
+              reconciledSpec:
+                description: The spec that was carried out last, as JSON. While a
+                  later one cannot be, the tenant is looked after by it.
+                type: string
+              journal:
+                description: What was done last, step by step, as JSON.
+                type: string
+              conditions:
+                description: What can be said of the tenant as a whole.
+                items:
+                  description: One aspect of how the tenant is.
+                  properties:
+                    type:
+                      description: Which aspect, for example Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: Whether it holds.
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    lastTransitionTime:
+                      description: Since when the status is as it is.
+                      format: date-time
+                      type: string
+                    reason:
+                      description: Why, as one word for programs.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    message:
+                      description: Why, and what to do about it, for people.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation of the spec that this is about.
+                      format: int64
+                      type: integer
+                  required:
+                  - type
+                  - status
+                  - lastTransitionTime
+                  - reason
+                  - message
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+            type: object
+        required:
+        - spec
+        type: object
+        x-kubernetes-validations:
+        - rule: '!has(self.spec.kubernetes) || !has(oldSelf.spec.kubernetes) || int(self.spec.kubernetes.version.replace(''v'',
+            '''').split(''.'')[0]) * 1000000 + int(self.spec.kubernetes.version.replace(''v'',
+            '''').split(''.'')[1]) * 1000 + int(self.spec.kubernetes.version.replace(''v'',
+            '''').split(''.'')[2]) >= int(oldSelf.spec.kubernetes.version.replace(''v'',
+            '''').split(''.'')[0]) * 1000000 + int(oldSelf.spec.kubernetes.version.replace(''v'',
+            '''').split(''.'')[1]) * 1000 + int(oldSelf.spec.kubernetes.version.replace(''v'',
+            '''').split(''.'')[2]) || (has(self.status) && has(self.status.record)
+            && self.status.record.contains(''"servedVersion": "'' + self.spec.kubernetes.version.replace(''v'',
+            '''') + ''"''))'
+          message: 'use the present version or a newer one: stored objects cannot
+            go back'
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: datastores.hcp.io
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '6'
+spec:
+  group: hcp.io
+  scope: Namespaced
+  names:
+    kind: DataStore
+    listKind: DataStoreList
+    plural: datastores
+    singular: datastore
+    categories:
+    - hcp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Ready
+      type: string
+      jsonPath: '.status.conditions[?(@.type=="Ready")].status'
+    - name: Reason
+      type: string
+      jsonPath: '.status.conditions[?(@.type=="Ready")].reason'
+    - name: Tenants
+      type: integer
+      jsonPath: '.status.tenants'
+    - name: Endpoint
+      type: string
+      jsonPath: '.spec.etcd.endpoints[0]'
+    - name: Age
+      type: date
+      jsonPath: '.metadata.creationTimestamp'
+    schema:
+      openAPIV3Schema:
+        description: 'A datastore that tenants of this namespace can share: an etcd,
+          a PostgreSQL server, or a PostgreSQL cluster that is made for them.'
+        properties:
+          apiVersion:
+            description: The version of this resource's form.
+            type: string
+          kind:
+            description: The kind of this resource.
+            type: string
+          metadata:
+            properties:
+              name:
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+            type: object
+          spec:
+            description: Where it is, and how it is entered.
+            properties:
+              etcd:
+                description: An etcd that checks client certificates.
+                properties:
+                  endpoints:
+                    description: The client URL of each of its members.
+                    items:
+                      maxLength: 2048
+                      pattern: '^(?:https://(?:\[[0-9a-fA-F:]+\]|[-a-zA-Z0-9.]+):[0-9]{1,5})$'
+                      type: string
+                    minItems: 1
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  administrator:
+                    description: Who lets tenants in.
+                    properties:
+                      secretName:
+                        description: The Secret with tls.crt and tls.key, a client
+                          certificate, and ca.crt, the authorities of the servers.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                    required:
+                    - secretName
+                    type: object
+                  signer:
+                    description: Who signs the client certificates of tenants.
+                    properties:
+                      secretName:
+                        description: The Secret with tls.crt and tls.key, a self-signed
+                          authority that the servers trust.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                    required:
+                    - secretName
+                    type: object
+                required:
+                - endpoints
+                - administrator
+                - signer
+                type: object
+              postgresql:
+                description: A PostgreSQL server that lets roles in by client certificates.
+                properties:
+                  server:
+                    description: Its host and port; of several servers what leads
+                      to the primary.
+                    maxLength: 2048
+                    pattern: '^(?:(?:\[[0-9a-fA-F:]+\]|[-a-zA-Z0-9.]+):[0-9]{1,5})$'
+                    type: string
+                  administrator:
+                    description: Who lets tenants in.
+                    properties:
+                      secretName:
+                        description: The Secret with tls.crt and tls.key, a client
+                          certificate, and ca.crt, the authorities of the servers.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                    required:
+                    - secretName
+                    type: object
+                  signer:
+                    description: Who signs the client certificates of tenants.
+                    properties:
+                      secretName:
+                        description: The Secret with tls.crt and tls.key, a self-signed
+                          authority that the servers trust.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                    required:
+                    - secretName
+                    type: object
+                required:
+                - server
+                - administrator
+                - signer
+                type: object
+              cloudNativePg:
+                description: A PostgreSQL cluster that the operator CloudNativePG
+                  is to run. It is deleted after this object and its last tenant.
+                properties:
+                  instances:
+                    description: How many servers; default 3.
+                    format: int32
+                    maximum: 9
+                    minimum: 1
+                    type: integer
+                  imageName:
+                    description: The image of PostgreSQL, whose tag begins with the
+                      version.
+                    maxLength: 2048
+                    pattern: '^(?:.+)$'
+                    type: string
+                  resources:
+                    description: What each server is given of its node, also while
+                      it is set up; a quota on limits needs limits.
+                    properties:
+                      requests:
+                        description: What is kept for it; chosen at creation if unset.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Processors, for example 250m.
+                            maxLength: 30
+                            maximum: 999999
+                            minimum: 0
+                            pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 512Mi.
+                            exclusiveMaximum: true
+                            maxLength: 30
+                            maximum: 1000000000000000000
+                            minimum: 0
+                            pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                < 0
+                              message: write a number of bytes below 8192Pi
+                        type: object
+                      limits:
+                        description: What it cannot exceed; default nothing.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Processors, for example 250m.
+                            maxLength: 30
+                            maximum: 999999
+                            minimum: 0
+                            pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Memory, for example 512Mi.
+                            exclusiveMaximum: true
+                            maxLength: 30
+                            maximum: 1000000000000000000
+                            minimum: 0
+                            pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                < 0
+                              message: write a number of bytes below 8192Pi
+                        type: object
+                    type: object
+                  storage:
+                    description: The volume of each server.
+                    properties:
+                      size:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: At least 1Gi; it can grow.
+                        exclusiveMaximum: true
+                        maxLength: 30
+                        maximum: 1000000000000000000
+                        minimum: 0
+                        pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                            < 0
+                          message: write a number of bytes below 8192Pi
+                      storageClassName:
+                        description: The default one unless given.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                    required:
+                    - size
+                    type: object
+                  parameters:
+                    additionalProperties:
+                      type: string
+                    description: PostgreSQL's own, as in postgresql.conf.
+                    type: object
+                  backup:
+                    description: Where it is copied to, all the time.
+                    properties:
+                      destinationPath:
+                        description: A bucket and a path, for example s3://backups/tenants.
+                        maxLength: 2048
+                        pattern: '^(?:s3://.+)$'
+                        type: string
+                      endpointUrl:
+                        description: The URL of the object store; that of AWS unless
+                          given.
+                        maxLength: 2048
+                        pattern: '^(?:https?://.+)$'
+                        type: string
+                      credentials:
+                        description: Who may write there.
+                        properties:
+                          secretName:
+                            description: The Secret with ACCESS_KEY_ID and ACCESS_SECRET_KEY.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                        required:
+                        - secretName
+                        type: object
+                      retentionDays:
+                        description: For how long any moment can be brought back;
+                          default 14.
+                        format: int32
+                        maximum: 3650
+                        minimum: 1
+                        type: integer
+                    required:
+                    - destinationPath
+                    - credentials
+                    type: object
+                required:
+                - storage
+                type: object
+            type: object
+          status:
+            default:
+              observedGeneration: 0
+            description: How it is, as who maintains the tenants sees it.
+            properties:
+              conditions:
+                description: 'Ready: whether tenants can share it; if not, why and
+                  what to do.'
+                items:
+                  description: One aspect of how the tenant is.
+                  properties:
+                    type:
+                      description: Which aspect, for example Ready.
+                      maxLength: 316
+                      type: string
+                    status:
+                      description: Whether it holds.
+                      enum:
+                      - 'True'
+                      - 'False'
+                      - Unknown
+                      type: string
+                    lastTransitionTime:
+                      description: Since when the status is as it is.
+                      format: date-time
+                      type: string
+                    reason:
+                      description: Why, as one word for programs.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    message:
+                      description: Why, and what to do about it, for people.
+                      maxLength: 32768
+                      type: string
+                    observedGeneration:
+                      description: The generation of the spec that this is about.
+                      format: int64
+                      type: integer
+                  required:
+                  - type
+                  - status
+                  - lastTransitionTime
+                  - reason
+                  - message
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              tenants:
+                description: How many tenants keep it from being deleted.
+                type: integer
+              checkedAt:
+                description: When somebody looked at it last.
+                format: date-time
+                type: string
+              observedGeneration:
+                description: The generation that was looked at.
+                format: int64
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: tenantsnapshots.hcp.io
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '6'
+spec:
+  group: hcp.io
+  scope: Namespaced
+  names:
+    kind: TenantSnapshot
+    listKind: TenantSnapshotList
+    plural: tenantsnapshots
+    singular: tenantsnapshot
+    categories:
+    - hcp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Tenant
+      type: string
+      jsonPath: '.spec.tenant'
+    - name: Phase
+      type: string
+      jsonPath: '.status.phase'
+    - name: Taken
+      type: string
+      jsonPath: '.status.takenAt'
+    - name: Objects
+      type: integer
+      jsonPath: '.status.objects'
+    - name: Age
+      type: date
+      jsonPath: '.metadata.creationTimestamp'
+    schema:
+      openAPIV3Schema:
+        description: A copy of all that one tenant has, which is taken once. The file
+          stays when this object is deleted.
+        properties:
+          metadata:
+            properties:
+              name:
+                maxLength: 200
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                type: string
+            type: object
+          spec:
+            description: What is asked for; it cannot be changed.
+            properties:
+              tenant:
+                description: The tenant's name.
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+              recipient:
+                description: 'Whom snapshots are encrypted for, in the form of age:
+                  no secret.'
+                maxLength: 4000
+                pattern: '^(?:age1[a-z0-9]+)$'
+                type: string
+            required:
+            - tenant
+            - recipient
+            type: object
+            x-kubernetes-validations:
+            - rule: self == oldSelf
+              message: 'make another one: this is done once'
+          apiVersion:
+            description: The version of this resource's form.
+            type: string
+          kind:
+            description: The kind of this resource.
+            type: string
+          status:
+            description: How it went.
+            properties:
+              phase:
+                description: Running, Done or Failed; none until somebody has begun.
+                type: string
+              message:
+                description: What is in the way, and what to do about it.
+                type: string
+              file:
+                description: What it is called where snapshots are kept.
+                type: string
+              digest:
+                description: 'The file''s SHA-256 digest: another file is not restored.'
+                type: string
+              takenAt:
+                description: As of when it is.
+                format: date-time
+                type: string
+              tenantId:
+                description: The tenant's id.
+                type: string
+              version:
+                description: The tenant's version of Kubernetes.
+                type: string
+              objects:
+                description: How many objects it has.
+                format: int64
+                type: integer
+              bytes:
+                description: How long they are together, neither compressed nor encrypted.
+                format: int64
+                type: integer
+            type: object
+        required:
+        - spec
+        type: object
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: tenantoperations.hcp.io
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '6'
+spec:
+  group: hcp.io
+  scope: Namespaced
+  names:
+    kind: TenantOperation
+    listKind: TenantOperationList
+    plural: tenantoperations
+    singular: tenantoperation
+    categories:
+    - hcp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Tenant
+      type: string
+      jsonPath: '.spec.tenant'
+    - name: Phase
+      type: string
+      jsonPath: '.status.phase'
+    - name: Age
+      type: date
+      jsonPath: '.metadata.creationTimestamp'
+    schema:
+      openAPIV3Schema:
+        description: Something that is done with a tenant once. Deleted while it runs,
+          it is cancelled.
+        properties:
+          metadata:
+            properties:
+              name:
+                maxLength: 200
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                type: string
+            type: object
+          spec:
+            description: What is asked for; it cannot be changed.
+            properties:
+              tenant:
+                description: The tenant's name.
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+              restore:
+                description: Replaces all that the tenant has stored, or makes it
+                  if it is gone.
+                properties:
+                  snapshot:
+                    description: The TenantSnapshot to go back to.
+                    maxLength: 253
+                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                    type: string
+                  identity:
+                    description: What opens the snapshot.
+                    properties:
+                      secretName:
+                        description: The Secret, whose entry identity is an age identity.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                    required:
+                    - secretName
+                    type: object
+                  moment:
+                    description: The moment to go back to, of a tenant whose DataStore
+                      is a PostgreSQL cluster with a backup.
+                    format: date-time
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - rule: 'has(self.moment) ? !has(self.snapshot) && !has(self.identity)
+                    : has(self.snapshot) && has(self.identity)'
+                  message: set snapshot and identity, or moment alone
+            required:
+            - tenant
+            - restore
+            type: object
+            x-kubernetes-validations:
+            - rule: self == oldSelf
+              message: 'make another one: this is done once'
+          apiVersion:
+            description: The version of this resource's form.
+            type: string
+          kind:
+            description: The kind of this resource.
+            type: string
+          status:
+            description: How it went.
+            properties:
+              phase:
+                description: Running, Done or Failed; none until somebody has begun.
+                type: string
+              message:
+                description: What is in the way, and what to do about it.
+                type: string
+              startedAt:
+                description: When it was begun.
+                format: date-time
+                type: string
+              endedAt:
+                description: When it was done.
+                format: date-time
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: tenantsnapshotschedules.hcp.io
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '6'
+spec:
+  group: hcp.io
+  scope: Namespaced
+  names:
+    kind: TenantSnapshotSchedule
+    listKind: TenantSnapshotScheduleList
+    plural: tenantsnapshotschedules
+    singular: tenantsnapshotschedule
+    categories:
+    - hcp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Interval
+      type: string
+      jsonPath: '.spec.interval'
+    - name: Keep
+      type: integer
+      jsonPath: '.spec.keep'
+    - name: Overdue
+      type: integer
+      jsonPath: '.status.overdue'
+    - name: Age
+      type: date
+      jsonPath: '.metadata.creationTimestamp'
+    schema:
+      openAPIV3Schema:
+        description: When TenantSnapshots are made by themselves, one tenant after
+          the other.
+        properties:
+          metadata:
+            properties:
+              name:
+                maxLength: 63
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+            type: object
+          spec:
+            description: How often, and how many are kept.
+            properties:
+              recipient:
+                description: 'Whom snapshots are encrypted for, in the form of age:
+                  no secret.'
+                maxLength: 4000
+                pattern: '^(?:age1[a-z0-9]+)$'
+                type: string
+              interval:
+                default: '24h'
+                description: 'How often one is taken of each tenant: 10m to 8760h;
+                  default 24h.'
+                maxLength: 100
+                pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                type: string
+                x-kubernetes-validations:
+                - rule: duration(self) >= duration('10m') && duration(self) <= duration('8760h')
+                  message: use 10m to 8760h
+              keep:
+                default: 7
+                description: How many are kept of each tenant; default 7.
+                maximum: 1000
+                minimum: 1
+                type: integer
+              tenants:
+                description: Of which tenants; default all of this namespace.
+                items:
+                  maxLength: 40
+                  pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+            required:
+            - recipient
+            type: object
+          apiVersion:
+            description: The version of this resource's form.
+            type: string
+          kind:
+            description: The kind of this resource.
+            type: string
+          status:
+            description: What is overdue.
+            properties:
+              overdue:
+                description: Of how many tenants a snapshot should have been taken
+                  long ago.
+                format: int64
+                type: integer
+              message:
+                description: Which tenants these are, and what to do about it.
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: tenantjointokens.hcp.io
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '6'
+spec:
+  group: hcp.io
+  scope: Namespaced
+  names:
+    kind: TenantJoinToken
+    listKind: TenantJoinTokenList
+    plural: tenantjointokens
+    singular: tenantjointoken
+    categories:
+    - hcp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Tenant
+      type: string
+      jsonPath: '.spec.tenant'
+    - name: Phase
+      type: string
+      jsonPath: '.status.phase'
+    - name: Secret
+      type: string
+      jsonPath: '.status.secretName'
+    - name: Expires
+      type: string
+      jsonPath: '.status.expiresAt'
+    - name: Age
+      type: date
+      jsonPath: '.metadata.creationTimestamp'
+    schema:
+      openAPIV3Schema:
+        description: A token with which machines join a tenant, in Secret NAME.join-token.
+          Deleting this object revokes it. Both objects are deleted when it expires.
+        properties:
+          metadata:
+            properties:
+              name:
+                maxLength: 200
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                type: string
+            type: object
+          spec:
+            description: What is asked for; it cannot be changed.
+            properties:
+              tenant:
+                description: The tenant's name.
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+              validFor:
+                default: '1h'
+                description: 'Its lifetime once it is issued: 1m to 720h; default
+                  1h.'
+                maxLength: 100
+                pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                type: string
+                x-kubernetes-validations:
+                - rule: duration(self) >= duration('1m') && duration(self) <= duration('720h')
+                  message: use 1m to 720h
+            required:
+            - tenant
+            type: object
+            x-kubernetes-validations:
+            - rule: self == oldSelf
+              message: 'make another one: this is done once'
+          apiVersion:
+            description: The version of this resource's form.
+            type: string
+          kind:
+            description: The kind of this resource.
+            type: string
+          status:
+            description: How it went.
+            properties:
+              phase:
+                description: Pending, Issued or Revoking.
+                type: string
+              message:
+                description: What is in the way, and what to do about it.
+                type: string
+              secretName:
+                description: The Secret with the credential.
+                type: string
+              expiresAt:
+                description: When the credential expires.
+                format: date-time
+                type: string
+              observedUid:
+                description: The uid of this object when the credential was issued.
+                type: string
+              tenantUid:
+                description: The uid of the TenantControlPlane that issued it.
+                type: string
+              tenantRestoredAt:
+                description: The last restore of the tenant after which it was checked.
+                format: date-time
+                type: string
+            type: object
+        required:
+        - spec
+        type: object
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: tenantkubeconfigs.hcp.io
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '6'
+spec:
+  group: hcp.io
+  scope: Namespaced
+  names:
+    kind: TenantKubeconfig
+    listKind: TenantKubeconfigList
+    plural: tenantkubeconfigs
+    singular: tenantkubeconfig
+    categories:
+    - hcp
+  versions:
+  - name: v1alpha1
+    served: true
+    storage: true
+    subresources:
+      status: {}
+    additionalPrinterColumns:
+    - name: Tenant
+      type: string
+      jsonPath: '.spec.tenant'
+    - name: Phase
+      type: string
+      jsonPath: '.status.phase'
+    - name: Secret
+      type: string
+      jsonPath: '.status.secretName'
+    - name: Expires
+      type: string
+      jsonPath: '.status.expiresAt'
+    - name: Age
+      type: date
+      jsonPath: '.metadata.creationTimestamp'
+    schema:
+      openAPIV3Schema:
+        description: A kubeconfig of a tenant, in Secret NAME.kubeconfig. Deleting
+          this object revokes it. Both objects are deleted when it expires.
+        properties:
+          metadata:
+            properties:
+              name:
+                maxLength: 200
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                type: string
+            type: object
+          spec:
+            description: What is asked for; it cannot be changed.
+            properties:
+              tenant:
+                description: The tenant's name.
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+              validFor:
+                default: '1h'
+                description: 'Its lifetime once it is issued: 10m to 720h; default
+                  1h.'
+                maxLength: 100
+                pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                type: string
+                x-kubernetes-validations:
+                - rule: duration(self) >= duration('10m') && duration(self) <= duration('720h')
+                  message: use 10m to 720h
+              clusterRole:
+                default: cluster-admin
+                description: The ClusterRole of the tenant that it gets; default cluster-admin.
+                maxLength: 253
+                pattern: '^(?:[A-Za-z0-9][-A-Za-z0-9_.:]*)$'
+                type: string
+            required:
+            - tenant
+            type: object
+            x-kubernetes-validations:
+            - rule: self == oldSelf
+              message: 'make another one: this is done once'
+          apiVersion:
+            description: The version of this resource's form.
+            type: string
+          kind:
+            description: The kind of this resource.
+            type: string
+          status:
+            description: How it went.
+            properties:
+              phase:
+                description: Pending, Issued or Revoking.
+                type: string
+              message:
+                description: What is in the way, and what to do about it.
+                type: string
+              secretName:
+                description: The Secret with the credential.
+                type: string
+              expiresAt:
+                description: When the credential expires.
+                format: date-time
+                type: string
+              observedUid:
+                description: The uid of this object when the credential was issued.
+                type: string
+              tenantUid:
+                description: The uid of the TenantControlPlane that issued it.
+                type: string
+              tenantRestoredAt:
+                description: The last restore of the tenant after which it was checked.
+                format: date-time
+                type: string
+            type: object
+        required:
+        - spec
+        type: object

@@ -1,0 +1,15 @@
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: hcp-operator
+  namespace: {{ .Release.Namespace | quote }}
+{{- range ternary (list "hcp-operator" "hcp-operator-usage") (list "hcp-operator") .Values.usage }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ . }}-{{ $.Release.Namespace }}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: {{ . -}} }
+subjects:
+  - {kind: ServiceAccount, name: hcp-operator, namespace: {{ $.Release.Namespace | quote -}} }
+{{- end }}

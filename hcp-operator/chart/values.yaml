@@ -1,0 +1,32 @@
+# The name that was given to "examples/run operator-image", with its tag or digest.
+image: ""
+imagePullSecrets: []
+
+# Instances divide the tenants among themselves. More than one needs snapshots.accessMode ReadWriteMany, or no snapshots.
+replicas: 1
+
+# The volume for snapshots. It is kept when the chart is uninstalled.
+snapshots:
+  enabled: true
+  # A claim of your own, instead of a new one of this size and class.
+  existingClaim: ""
+  size: 10Gi
+  storageClassName: ""
+  accessMode: ReadWriteOnce
+
+# Measures requests, CPU and memory of each tenant once a minute, in each instance.
+# This grants "get nodes/proxy", which also allows running commands in any pod of the cluster.
+usage: false
+
+resources:
+  requests: {cpu: 100m, memory: 512Mi}
+  limits: {memory: 1Gi}
+
+# Set this to null where the platform assigns user ids, as OpenShift does.
+userId: 65532
+
+env: []
+podAnnotations: {}
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""

@@ -1,0 +1,82 @@
+package io.hcp.operator;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.hcp.api.ControlPlane;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.cluster.resource.OperatorRoles;
+import io.hcp.core.internal.threads.DaemonThreads;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+
+/** The command line of the operator. */
+public final class Main {
+    private static final String USAGE = """
+            hcp-operator run [OPTIONS]     maintains the tenants of all namespaces with label hcp.io/tenants=true
+              --listen=HOST:PORT           where /metrics and /healthz are served; default :8080
+              --snapshots=DIRECTORY        where snapshots are kept, in a directory for each namespace
+              --usage                      also measures requests, CPU and memory of each tenant
+            hcp-operator plan NAMESPACE    prints what the operator would do with each tenant; changes nothing""";
+
+    private Main() {}
+
+    /**
+     * Runs a command against the cluster of the pod or of the kubeconfig.
+     *
+     * @param arguments see {@code --help}
+     * @throws InterruptedException never: a signal ends the operator
+     */
+    public static void main(String[] arguments) throws InterruptedException {
+        try {
+            System.exit(execute(List.of(arguments)));
+        } catch (HcpException | KubernetesClientException e) {
+            System.err.println(e.getMessage());
+            System.exit(1);
+        }
+    }
+
+    private static int execute(List<String> arguments) throws InterruptedException {
+        String command = arguments.isEmpty() || arguments.contains("--help") ? "" : arguments.get(0);
+        if (command.equals("run")) {
+            OperatorOptions options = OperatorOptions.parse(arguments.subList(1, arguments.size()));
+            Operator operator = Operator.start(client(), options);
+            // Hands the tenants to other instances at once.
+            Runtime.getRuntime()
+                    .addShutdownHook(DaemonThreads.named("hcp-shutdown-").newThread(operator::close));
+            new CountDownLatch(1).await();
+        }
+        if (command.equals("plan") && arguments.size() == 2) {
+            return plan(arguments.get(1));
+        }
+        System.out.println(USAGE);
+        return arguments.contains("--help") ? 0 : 2;
+    }
+
+    private static int plan(String namespace) {
+        try (KubernetesClient client = client();
+                HostedControlPlanes hcp = HostedControlPlanes.on(ManagedNamespace.backend(client, namespace))) {
+            new NamespaceRights(client, namespace).require();
+            List<ControlPlane> tenants = hcp.list();
+            System.out.println("Tenants in namespace " + namespace + ": " + tenants.size());
+            int exitCode = 0;
+            for (ControlPlane tenant : tenants) {
+                try {
+                    System.out.println(hcp.planMaintenance(tenant.spec().name()));
+                } catch (HcpException e) {
+                    System.err.println(tenant.spec().name() + ": " + e.getMessage());
+                    exitCode = 1;
+                }
+            }
+            return exitCode;
+        }
+    }
+
+    private static KubernetesClient client() {
+        Config config = Config.autoConfigure(null);
+        config.setUserAgent(OperatorRoles.NAME);
+        return new KubernetesClientBuilder().withConfig(config).build();
+    }
+}

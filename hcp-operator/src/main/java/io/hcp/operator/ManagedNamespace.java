@@ -1,0 +1,136 @@
+package io.hcp.operator;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.progress.HcpListener;
+import io.hcp.api.progress.OperationState;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.KubernetesBackend;
+import io.hcp.core.SnapshotDirectory;
+import io.hcp.datastore.etcd.GrpcEtcdConnector;
+import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+import io.hcp.micrometer.TenantMetrics;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
+import java.time.Duration;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One labelled namespace, whose tenants are maintained while the operator has rights in it. Thread-safe. */
+final class ManagedNamespace implements AutoCloseable {
+    /** RoleBindings are polled: watching them would take a right in the whole cluster. */
+    private static final Duration CHECK = Duration.ofSeconds(5);
+
+    private static final Logger LOG = LoggerFactory.getLogger(ManagedNamespace.class);
+
+    private final KubernetesClient client;
+    private final String name;
+    private final OperatorOptions options;
+    private final NamespaceRights rights;
+    private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
+
+    private volatile @Nullable Maintenance maintenance;
+    private long nextCheck = System.nanoTime();
+    private boolean warned;
+    private boolean closed;
+
+    private record Maintenance(HostedControlPlanes hcp, TenantMetrics metrics) {}
+
+    ManagedNamespace(KubernetesClient client, String name, OperatorOptions options, MeterRegistry registry) {
+        this.client = client;
+        this.name = name;
+        this.options = options;
+        this.rights = new NamespaceRights(client, name);
+        meters.config().commonTags("tenant.namespace", name); // Prometheus gives "namespace" to the operator's own
+        meters.add(registry);
+        Gauge.builder("hcp.operator.namespace.maintained", () -> maintenance == null ? 0 : 1)
+                .description("0 if the namespace has the label, but the operator has no rights in it")
+                .register(meters);
+    }
+
+    static KubernetesBackend backend(KubernetesClient client, String namespace) {
+        return KubernetesBackend.using(client)
+                .inNamespace(namespace)
+                .etcd(new GrpcEtcdConnector())
+                .postgresql(new JdbcPostgresqlConnector());
+    }
+
+    /** Starts or stops maintenance as the rights say. */
+    synchronized void sync() {
+        if (closed || System.nanoTime() - nextCheck < 0) {
+            return;
+        }
+        nextCheck = System.nanoTime() + CHECK.toNanos();
+        switch (rights.hold()) {
+            case GRANTED -> start();
+            case WITHDRAWN -> {
+                stop();
+                rights.release();
+            }
+            case MISSING -> {
+                stop();
+                if (!warned) {
+                    LOG.warn("{}", rights.missing().getMessage());
+                    warned = true;
+                }
+            }
+        }
+    }
+
+    private void start() {
+        if (maintenance != null) {
+            return;
+        }
+        HostedControlPlanes hcp = HostedControlPlanes.on(backend(client, name), new OperationCounter());
+        try {
+            options.snapshots()
+                    .ifPresentOrElse(all -> hcp.maintain(SnapshotDirectory.at(all.resolve(name))), hcp::maintain);
+        } catch (RuntimeException e) {
+            hcp.close();
+            throw e;
+        }
+        maintenance = new Maintenance(
+                hcp, options.usage() ? TenantMetrics.bind(hcp, meters) : TenantMetrics.bindCertificates(hcp, meters));
+        warned = false;
+        LOG.info("maintaining the tenants of namespace {}", name);
+    }
+
+    private void stop() {
+        Maintenance running = maintenance;
+        maintenance = null;
+        if (running != null) {
+            running.metrics().close();
+            running.hcp().close();
+            LOG.info("stopped maintaining the tenants of namespace {}", name);
+        }
+    }
+
+    /** Ends maintenance of a namespace that has lost the label, and lets its RoleBinding be deleted. */
+    synchronized void release() {
+        if (!closed) {
+            stop();
+            rights.release();
+            close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        stop();
+        meters.clear();
+    }
+
+    private final class OperationCounter implements HcpListener {
+        @Override
+        public void operationEnded(String tenant, String operation, OperationState state) {
+            meters.counter("hcp.operator.operations", "result", state.name().toLowerCase(Locale.ROOT))
+                    .increment();
+            if (state == OperationState.FAILED) { // the library's own lines do not name the namespace
+                LOG.warn("operation {} of tenant {}/{} failed", operation, name, tenant);
+            }
+        }
+    }
+}

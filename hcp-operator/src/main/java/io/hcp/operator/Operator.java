@@ -1,0 +1,114 @@
+package io.hcp.operator;
+
+import io.fabric8.kubernetes.api.model.Namespace;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.resource.InstalledObject;
+import io.hcp.core.internal.cluster.resource.InstalledObjects;
+import io.hcp.core.internal.threads.DaemonThreads;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Follows the labelled namespaces, and has each one maintained for as long as the operator has rights in it. Thread-safe. */
+final class Operator implements AutoCloseable {
+    private static final String LABEL = "hcp.io/tenants";
+    private static final Logger LOG = LoggerFactory.getLogger(Operator.class);
+
+    private final KubernetesClient client;
+    private final OperatorOptions options;
+    private final MetricsEndpoint metrics;
+    private final SharedIndexInformer<Namespace> labelled;
+    private final Map<String, ManagedNamespace> namespaces = new ConcurrentHashMap<>();
+    private final Set<String> syncing = ConcurrentHashMap.newKeySet();
+    private final ScheduledExecutorService clock =
+            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("hcp-operator-"));
+    private final ExecutorService workers = Executors.newCachedThreadPool(DaemonThreads.named("hcp-namespace-"));
+
+    private Operator(KubernetesClient client, OperatorOptions options) {
+        this.client = client;
+        this.options = options;
+        this.labelled = client.namespaces()
+                .withLabel(LABEL, "true")
+                .runnableInformer(0)
+                .exceptionHandler((started, failure) -> started);
+        this.metrics = new MetricsEndpoint(options.listen(), labelled::isRunning);
+    }
+
+    static Operator start(KubernetesClient client, OperatorOptions options) {
+        requireDefinitions(client);
+        Operator operator = new Operator(client, options);
+        operator.labelled.run();
+        var unused = operator.clock.scheduleWithFixedDelay(operator::syncAll, 0, 1, TimeUnit.SECONDS);
+        LOG.info("watching namespaces with label {}=true; metrics are at port {}", LABEL, operator.metrics.port());
+        return operator;
+    }
+
+    /** Older definitions would drop fields that this version stores. */
+    private static void requireDefinitions(KubernetesClient client) {
+        for (InstalledObject wanted : InstalledObjects.definitions()) {
+            var found = client.apiextensions()
+                    .v1()
+                    .customResourceDefinitions()
+                    .withName(wanted.name())
+                    .get();
+            if (found == null
+                    || InstalledObject.revision(found.getMetadata().getAnnotations()) < InstalledObjects.REVISION) {
+                throw new HcpException(
+                        ErrorKind.BLOCKED,
+                        "CustomResourceDefinition " + wanted.name()
+                                + (found == null ? " is missing" : " is older than this operator"),
+                        "run kubectl apply --server-side --force-conflicts -f hcp-operator/chart/crds");
+            }
+        }
+    }
+
+    private void syncAll() {
+        labelled.getStore()
+                .listKeys()
+                .forEach(name -> namespaces.computeIfAbsent(
+                        name, any -> new ManagedNamespace(client, name, options, metrics.registry())));
+        namespaces.forEach((name, namespace) -> {
+            if (syncing.add(name)) {
+                workers.execute(() -> sync(name, namespace));
+            }
+        });
+    }
+
+    private void sync(String name, ManagedNamespace namespace) {
+        try {
+            if (labelled.getStore().getByKey(name) != null) {
+                namespace.sync();
+            } else {
+                namespace.release();
+                namespaces.remove(name, namespace);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("namespace {} is checked again: {}", name, e.toString());
+        } finally {
+            syncing.remove(name);
+        }
+    }
+
+    /** Tenants run on. */
+    @Override
+    public void close() {
+        clock.shutdownNow();
+        labelled.close();
+        CompletableFuture.allOf(namespaces.values().stream()
+                        .map(namespace -> CompletableFuture.runAsync(namespace::close, workers))
+                        .toArray(CompletableFuture[]::new))
+                .join();
+        workers.shutdownNow();
+        metrics.close();
+    }
+}

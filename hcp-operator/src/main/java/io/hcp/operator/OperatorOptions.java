@@ -1,0 +1,59 @@
+package io.hcp.operator;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The options of {@code hcp-operator run}. */
+record OperatorOptions(InetSocketAddress listen, Optional<Path> snapshots, boolean usage) {
+    private static final Pattern ADDRESS = Pattern.compile("(.*):(\\d{1,5})");
+    private static final int DEFAULT_PORT = 8080;
+    private static final int LAST_PORT = 65_535;
+
+    static OperatorOptions parse(List<String> arguments) {
+        InetSocketAddress listen = new InetSocketAddress(DEFAULT_PORT);
+        Optional<Path> snapshots = Optional.empty();
+        boolean usage = false;
+        for (String argument : arguments) {
+            String value = argument.substring(argument.indexOf('=') + 1);
+            if (argument.startsWith("--listen=")) {
+                listen = address(value);
+            } else if (argument.startsWith("--snapshots=")) {
+                snapshots = Optional.of(directory(value));
+            } else if (argument.equals("--usage")) {
+                usage = true;
+            } else {
+                throw invalid("option", argument, "use --listen=HOST:PORT, --snapshots=DIRECTORY or --usage");
+            }
+        }
+        return new OperatorOptions(listen, snapshots, usage);
+    }
+
+    private static InetSocketAddress address(String text) {
+        Matcher parts = ADDRESS.matcher(text);
+        if (!parts.matches() || Integer.parseInt(parts.group(2)) > LAST_PORT) {
+            throw invalid("--listen", text, "write a port as :8080, or with an address as 127.0.0.1:8080");
+        }
+        int port = Integer.parseInt(parts.group(2));
+        return parts.group(1).isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(parts.group(1), port);
+    }
+
+    /** It is not created: snapshots beside a volume that is not mounted would be lost with the pod. */
+    private static Path directory(String text) {
+        Path directory = Path.of(text);
+        if (text.isEmpty() || !Files.isDirectory(directory) || !Files.isWritable(directory)) {
+            throw invalid("--snapshots", text, "name a directory that exists and that this user can write to");
+        }
+        return directory;
+    }
+
+    private static InvalidSpecException invalid(String option, String value, String remedy) {
+        return new InvalidSpecException(Problem.of("OptionInvalid", option, value, remedy));
+    }
+}

@@ -1,0 +1,38 @@
+package io.hcp.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.core.internal.cluster.resource.InstalledObject;
+import io.hcp.core.internal.cluster.resource.InstalledObjects;
+import io.hcp.core.internal.cluster.resource.OperatorRoles;
+import io.hcp.core.internal.yaml.PortableYaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** The chart has the definitions and roles of the library. {@code -Dhcp.goldens=write} generates them. */
+class ChartTest {
+    @Test
+    void definitions_ofTheChart_areThoseThatInstallCreates() throws IOException {
+        assertGenerated("chart/crds/definitions.yaml", InstalledObjects.definitions());
+    }
+
+    @Test
+    void roles_ofTheChart_areDerivedFromThoseOfTheLibrary() throws IOException {
+        assertGenerated("chart/templates/roles.yaml", OperatorRoles.all());
+    }
+
+    private static void assertGenerated(String name, List<InstalledObject> objects) throws IOException {
+        Path file = Path.of(name);
+        String yaml = objects.stream()
+                .map(object -> PortableYaml.write(object.tree()))
+                .collect(Collectors.joining("---\n", "# Generated from the library by ChartTest. Do not edit.\n", ""));
+        if (System.getProperty("hcp.goldens", "").equals("write")) {
+            Files.writeString(file, yaml);
+        }
+        assertThat(file).hasContent(yaml);
+    }
+}

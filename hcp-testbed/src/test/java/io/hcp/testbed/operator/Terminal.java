@@ -1,0 +1,70 @@
+package io.hcp.testbed.operator;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.CondaForge;
+import io.hcp.testbed.Prerequisite;
+import io.hcp.testbed.Programs;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The shell of an administrator who has {@code kubectl}, {@code helm} and the operator's files. */
+final class Terminal {
+    static final Path TOP =
+            Path.of(System.getProperty("hcp.top", "..")).toAbsolutePath().normalize();
+    static final String IMAGE = "registry.example.com/hcp-operator:0.1.0";
+
+    private static final Duration LIMIT = Duration.ofMinutes(16);
+
+    private final Path directory;
+    private final Map<String, String> environment = new HashMap<>();
+
+    Terminal(Path directory, String kubeconfig) throws IOException {
+        this.directory = directory;
+        Path bin = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(bin.resolve("kubectl"), Programs.provide("kubectl"));
+        Files.createSymbolicLink(directory.resolve("hcp-operator"), TOP.resolve("hcp-operator"));
+        export("PATH", bin + ":" + System.getenv("PATH"));
+        export("HOME", directory.toString());
+        export(
+                "KUBECONFIG",
+                Files.writeString(directory.resolve("kubeconfig"), kubeconfig).toString());
+        export("IMAGE", IMAGE);
+    }
+
+    Terminal withHelm() {
+        CondaForge.provide("kubernetes-helm", "4")
+                .ifPresent(bin -> export("PATH", bin + ":" + environment.get("PATH")));
+        Prerequisite.needs(
+                attempt("command -v helm").exitCode() == 0, "there is no helm. Remedy: install helm, or micromamba");
+        return this;
+    }
+
+    void export(String name, String value) {
+        environment.put(name, value);
+    }
+
+    Path file(String name) {
+        return directory.resolve(name);
+    }
+
+    CommandLine.Result attempt(String script) {
+        return CommandLine.run(
+                LIMIT, environment, List.of("env", "--chdir=" + directory, "bash", "-euo", "pipefail", "-c", script));
+    }
+
+    @CanIgnoreReturnValue
+    String run(String script) {
+        return attempt(script).orThrow();
+    }
+
+    /** Creates a namespace with the operator's RoleBinding and label. */
+    void manage(String namespace) {
+        run(Guide.commands("install.md", "Give it a namespace").replaceAll("(?<= )tenants\\b", namespace));
+    }
+}
