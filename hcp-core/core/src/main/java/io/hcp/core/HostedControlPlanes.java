@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -302,10 +301,7 @@ public final class HostedControlPlanes implements AutoCloseable {
                         "this backend does not look after tenants in the background",
                         "call reconcile for each of them from time to time"));
         Maintainer fresh = new Maintainer(
-                place,
-                engine.reconciler(),
-                place.pace(),
-                Executors.newCachedThreadPool(DaemonThreads.named("hcp-maintain-")));
+                place, engine.reconciler(), place.pace(), place.time().executor(DaemonThreads.named("hcp-maintain-")));
         if (maintainer.compareAndSet(null, fresh)) {
             fresh.start();
         }

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -46,7 +45,7 @@ public final class Engine implements AutoCloseable {
     private final EngineBackend backend;
     private final ListenerDispatch listener;
     private final RetryPolicy retry;
-    private final ExecutorService executor = Executors.newCachedThreadPool(DaemonThreads.named("hcp-step-"));
+    private final ExecutorService executor;
     private final ActiveTenants slots = new ActiveTenants();
     private final Precedence precedence;
     private volatile boolean closed;
@@ -72,6 +71,7 @@ public final class Engine implements AutoCloseable {
         this.operations = operations;
         this.backend = backend;
         this.listener = listener;
+        this.executor = backend.time().executor(DaemonThreads.named("hcp-step-"));
         this.retry = new RetryPolicy(backend.random());
         this.precedence = new Precedence(backend, slots);
     }

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Carries out the steps of one plan in parallel, each as soon as all those it waits for are done. Thread-safe. */
@@ -235,7 +234,7 @@ public final class Execution implements Operation {
     @Override
     public Execution await(Duration limit) {
         try {
-            completion.get(Time.nanos(limit), TimeUnit.NANOSECONDS);
+            time.join(completion, limit);
             return this;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -5,7 +5,6 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.progress.OperationReport;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -17,7 +16,7 @@ final class ReportWriter {
 
     private final Consumer<OperationReport> journal;
     private final Queue<OperationReport> pending = new ConcurrentLinkedQueue<>();
-    private final ReentrantLock writing = new ReentrantLock();
+
     private @Nullable HcpException lost;
 
     ReportWriter(Consumer<OperationReport> journal) {
@@ -34,17 +33,12 @@ final class ReportWriter {
      *
      * @throws HcpException with kind {@code LOCKED} if the last one showed that the tenant is somebody else's
      */
-    void write() {
-        writing.lock();
-        try {
-            for (OperationReport next = pending.poll(); next != null; next = pending.poll()) {
-                lost = write(next);
-            }
-            if (lost != null) { // whoever's report it was that another thread has handed on
-                throw lost;
-            }
-        } finally {
-            writing.unlock();
+    synchronized void write() {
+        for (OperationReport next = pending.poll(); next != null; next = pending.poll()) {
+            lost = write(next);
+        }
+        if (lost != null) { // whoever's report it was that another thread has handed on
+            throw lost;
         }
     }
 

@@ -9,10 +9,12 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /** Tells the time and lets it pass. Thread-safe. */
@@ -140,5 +142,29 @@ public interface Time extends InstantSource {
                 ErrorKind.CANCELLED,
                 "the operation was cancelled",
                 "make the same call again: it goes on where it stopped");
+    }
+
+    /**
+     * Makes an executor for work that waits by this time. A simulation decides when each of its threads runs.
+     *
+     * @param threads makes its threads
+     * @return to be shut down by the caller
+     */
+    default ExecutorService executor(ThreadFactory threads) {
+        return Executors.newCachedThreadPool(threads);
+    }
+
+    /**
+     * Waits for work that runs on an {@link #executor}.
+     *
+     * @param end is completed by the work
+     * @param limit how long at most
+     * @throws ExecutionException if the work has failed
+     * @throws InterruptedException if this thread is interrupted
+     * @throws TimeoutException after the limit
+     */
+    default void join(CompletableFuture<?> end, Duration limit)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        end.get(nanos(limit), TimeUnit.NANOSECONDS);
     }
 }
