@@ -18,6 +18,9 @@ snapshots:
 # This grants "get nodes/proxy", which also allows running commands in any pod of the cluster.
 usage: false
 
+# Refuses to delete a namespace while a tenant in it has deletion policy Retain or Snapshot.
+protectNamespaces: false
+
 resources:
   requests: {cpu: 100m, memory: 512Mi}
   limits: {memory: 1Gi}

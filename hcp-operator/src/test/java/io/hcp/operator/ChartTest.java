@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.core.internal.cluster.resource.InstalledObject;
 import io.hcp.core.internal.cluster.resource.InstalledObjects;
+import io.hcp.core.internal.cluster.resource.NamespacePolicy;
 import io.hcp.core.internal.cluster.resource.OperatorRoles;
 import io.hcp.core.internal.yaml.PortableYaml;
 import java.io.IOException;
@@ -23,6 +24,11 @@ class ChartTest {
     @Test
     void roles_ofTheChart_areDerivedFromThoseOfTheLibrary() throws IOException {
         assertGenerated("chart/templates/roles.yaml", OperatorRoles.all());
+    }
+
+    @Test
+    void namespacePolicy_ofTheChart_isThatOfTheLibrary() throws IOException {
+        assertGenerated("chart/files/namespace-policy.yaml", NamespacePolicy.objects());
     }
 
     private static void assertGenerated(String name, List<InstalledObject> objects) throws IOException {

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotDirectory;
+import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.testbed.fake.Crashed;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -219,7 +224,7 @@ class PodsCredentialsTest extends RequestedPods {
     void kubeconfig_processKilledAfterEachWrite_isIssuedAndRevokedByTheNext() {
         begin();
         FakeUnderCluster process = instances.element().cluster;
-        for (int write = 1; write <= 3; write++) {
+        for (int write = 1; write <= 4; write++) {
             world.applyAsOther(kubeconfig("jane"));
             process = replaceAfter(process, write);
             assertIssued();
@@ -235,5 +240,52 @@ class PodsCredentialsTest extends RequestedPods {
         FakeUnderCluster next = maintained().cluster;
         pass(Duration.ofMinutes(1));
         return next;
+    }
+
+    @Test
+    void kubeconfig_replacedWithoutItsFinalizer_isStillRevoked() {
+        begin();
+        request(kubeconfig("jane"));
+        request(kubeconfig("jane").with(List.of(), "metadata", "finalizers"));
+
+        world.destroy(JANE);
+        pass(SOON);
+
+        assertGone();
+    }
+
+    @Test
+    void kubeconfig_fromABackupAfterItsExpiry_isNotIssuedAgain() {
+        begin();
+        request(kubeconfig("jane"));
+        ClusterObject backup = kubeconfig("jane")
+                .with(object(JANE).orElseThrow().object("metadata", "annotations"), "metadata", "annotations");
+        rest(Duration.ofMinutes(11));
+
+        request(backup);
+
+        assertGone();
+    }
+
+    @Test
+    void restore_failedAndFollowedByARefusal_stillRevokes() {
+        begin();
+        request(kubeconfig("jane"));
+        Map<String, String> inSnapshot = inTenant();
+        HostedControlPlanes hcp = instances.element().hcp;
+        Path file = SnapshotDirectory.at(directory).take(hcp.get("acme").orElseThrow(), KEY.recipient());
+        world.destroy(JANE);
+        pass(SOON);
+        inSnapshot.forEach((path, json) -> world.inside().change("acme", path, Optional.of(json)));
+        world.breakPods(pod -> !pod.name().contains("etcd"));
+        assertThatThrownBy(() -> hcp.restore("acme", SnapshotFile.of(file, KEY.identity()))
+                        .awaitReady(LIMIT))
+                .isInstanceOf(HcpException.class);
+        world.breakPods(pod -> false);
+
+        request(description("acme").with("1.99.0", "spec", "kubernetes", "version"));
+        request(description("acme"));
+
+        assertGone();
     }
 }

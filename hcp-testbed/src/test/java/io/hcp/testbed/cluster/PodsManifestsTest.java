@@ -150,4 +150,47 @@ class PodsManifestsTest extends MaintainedPods {
                 .hasMessageContainingAll(
                         "manifests[1].configMapName", "manifests[2].configMapName", "manifests[3].secretName");
     }
+
+    @Test
+    void reconcile_oneReplicaDownAndAnObjectInTwoSources_revertsDrift() {
+        provide("cni", FILE);
+        provide("same", FILE);
+        hcp.apply(KEPT.withControlPlane(p -> p.replicas(2))
+                        .withAddons(
+                                a -> a.addManifest(m -> m.configMapName("same").policy(ManifestPolicy.RECONCILE))))
+                .awaitReady(LIMIT);
+        String replica = world.objects().keySet().stream()
+                .filter(id -> id.startsWith("Pod ") && !id.contains("etcd"))
+                .findFirst()
+                .orElseThrow();
+        world.breakPods(pod -> pod.id().equals(replica));
+        world.inside().change("acme", SETTINGS, Optional.empty());
+
+        hcp.reconcile("acme").await(LIMIT);
+
+        assertThat(settings()).contains("small");
+        assertThat(condition()).map(Condition::status).contains(Condition.Status.TRUE);
+    }
+
+    @Test
+    void maintain_upgradeThatAddsAMissingSource_staysRefusedAndIsNotCalledApplied() {
+        provide("cni", FILE);
+        instance.start();
+        world.applyAsOther(
+                description("acme").with(List.of(Map.of("configMapName", "cni")), "spec", "addons", "manifests"));
+        pass(Duration.ofSeconds(10));
+
+        world.applyAsOther(description("acme")
+                .with("1.36.3", "spec", "kubernetes", "version")
+                .with(List.of(Map.of("configMapName", "missing")), "spec", "addons", "manifests"));
+        rest(Duration.ofMinutes(2));
+
+        ClusterObject own = object("TenantControlPlane acme").orElseThrow();
+        assertThat(phase("acme")).isEqualTo("Blocked");
+        assertThat(own.text("status", "version")).contains("1.35.4");
+        assertThat(own.objects("status", "conditions"))
+                .filteredOn(known -> known.containsValue(Condition.MANIFESTS_APPLIED))
+                .singleElement()
+                .satisfies(known -> assertThat(known).containsEntry("observedGeneration", 1L));
+    }
 }

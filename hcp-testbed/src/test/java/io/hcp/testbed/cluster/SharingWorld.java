@@ -22,7 +22,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /** An imagined under cluster in which tenants can share an etcd. */
-final class SharingWorld {
+public final class SharingWorld {
     private static final Clock CLOCK = new VirtualTime().clock();
     private static final Duration VALIDITY = Duration.ofDays(3_650);
 
@@ -38,7 +38,7 @@ final class SharingWorld {
         return CertificateAuthority.create("etcd", VALIDITY, CLOCK);
     }
 
-    static TenantControlPlane tenant(String name, String tenantId) {
+    public static TenantControlPlane tenant(String name, String tenantId) {
         return TenantControlPlane.builder()
                 .name(name)
                 .kubernetesVersion("1.35.4")
@@ -48,7 +48,7 @@ final class SharingWorld {
     }
 
     /** Makes a world with datastore {@code shared} and its Secrets. */
-    static UnderWorld open() {
+    public static UnderWorld open() {
         UnderWorld world = new UnderWorld();
         provide(world, "etcd-root", ROOT, MEMBERS.credential());
         provide(world, "etcd-tenants", SIGNER, SIGNER);

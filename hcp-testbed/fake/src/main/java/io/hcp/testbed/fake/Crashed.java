@@ -7,7 +7,8 @@ package io.hcp.testbed.fake;
 public final class Crashed extends Error {
     private static final long serialVersionUID = 1L;
 
-    Crashed(String machine) {
+    /** Takes the name of the JVM. */
+    public Crashed(String machine) {
         super(machine + " was killed", null, false, false);
     }
 }

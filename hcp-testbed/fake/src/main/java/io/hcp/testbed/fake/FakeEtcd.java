@@ -212,4 +212,13 @@ public final class FakeEtcd {
         EtcdHistory unused = settled();
         return Optional.ofNullable(leases.get(lease)).map(end -> Duration.between(time.instant(), end));
     }
+
+    /**
+     * Stores a value as an API server would, without checking rights.
+     *
+     * @param entry key and value
+     */
+    public synchronized void store(KeyValue entry) {
+        settled().put(List.of(entry));
+    }
 }

@@ -266,9 +266,19 @@ public final class FakeUnderCluster implements UnderCluster {
         return ++writes;
     }
 
-    private void crash() {
+    /** Kills this JVM now. */
+    public void kill() {
         dead = true;
         gone = world.time().instant();
+    }
+
+    /** Has this JVM's watches tell what has changed since its last request. */
+    public void deliverEvents() {
+        tick();
+    }
+
+    private void crash() {
+        kill();
         throw new Crashed(toString());
     }
 

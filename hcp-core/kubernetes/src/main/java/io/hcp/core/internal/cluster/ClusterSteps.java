@@ -4,7 +4,6 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.BootstrapRoles;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.TenantObject;
-import io.hcp.core.internal.cluster.access.AcceptedCredentials;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
@@ -23,7 +22,6 @@ import io.hcp.pki.Authority;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -241,13 +239,7 @@ final class ClusterSteps {
 
     private String bootstrap() {
         etcd.endFounding();
-        Replicas replicas = new Replicas(cache, cluster);
-        String tenant = cache.names().tenant();
-        new AcceptedCredentials(cluster.pods().connect(replicas.ready(tenant).name(), replicas.authorities()))
-                .revokeOrphans(
-                        tenant,
-                        kind -> OptionalRequest.orElse(
-                                List.of(), () -> cluster.objects().list(kind, Map.of())));
+        new RestoredCredentials(step).revoke();
         return write(cache.visited().mending(BootstrapRoles.objects()));
     }
 

@@ -116,8 +116,8 @@ final class ClusterTenant implements BuiltInTenant {
         TenantManifests manifests = new TenantManifests(cache, cluster, time);
         if (isChange) {
             new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
-            manifests.requireAdded(wanted, found);
         }
+        manifests.requireAdded(wanted, found);
         manifests.check(wanted);
         TenantProbe visit = new TenantProbe(cache, cluster);
         var unusedSize = visit.measure(wanted);

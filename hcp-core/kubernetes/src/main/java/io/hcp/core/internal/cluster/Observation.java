@@ -273,21 +273,18 @@ final class Observation {
                 stale(found),
                 isUnfinished(found, last),
                 last.<Map<String, Duration>>map(JournalEntry::took).orElseGet(Map::of),
-                content(found, wanted, last),
+                content(found, wanted),
                 store,
                 KeyRollout.first(wanted, found.secrets()).isPresent(),
                 Map.of());
     }
 
-    private TenantContent content(Found found, TenantControlPlane wanted, Optional<JournalEntry> last) {
+    private TenantContent content(Found found, TenantControlPlane wanted) {
         TenantContent seen = cache.visited().inside();
-        boolean interrupted = last.stream()
-                .flatMap(entry -> entry.operation().steps().stream())
-                .anyMatch(step -> step.id().equals(ClusterTask.BOOTSTRAP.title()) && step.state() != StepState.DONE);
-        TenantContent content =
-                interrupted && found.own().flatMap(OwnObject::restoredAt).isPresent()
-                        ? seen.withUncheckedRoles()
-                        : seen;
+        TenantContent content = found.own()
+                .flatMap(own -> own.object().annotation(OwnObject.UNCHECKED_CREDENTIALS))
+                .map(any -> seen.withUncheckedRoles())
+                .orElse(seen);
         return isJoiningOutdated(found, wanted) ? content.withOutdated("ConfigMap kubeadm-config") : content;
     }
 

@@ -46,7 +46,9 @@ record Replicas(TenantCache cache, UnderCluster cluster) {
     ServingTenant serving() {
         OwnObject own = cache.resource().require();
         TenantRecord record = own.record();
-        if (!own.isBootstrapped() || record.restoring().isPresent()) {
+        if (!own.isBootstrapped()
+                || record.restoring().isPresent()
+                || own.object().annotation(OwnObject.UNCHECKED_CREDENTIALS).isPresent()) {
             throw new HcpException(
                     ErrorKind.TENANT_API,
                     "tenant \"" + cache.names().tenant() + "\" is being created or restored",

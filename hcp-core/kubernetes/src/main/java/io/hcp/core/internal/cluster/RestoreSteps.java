@@ -123,7 +123,12 @@ final class RestoreSteps {
         TenantControlPlane tenant = approved.spec();
         String evidence = new TenantEtcd(cache, cluster, time)
                 .keys(tenant, keys -> restoration.source().read(snapshot -> keys.replace(snapshot, time.instant())));
-        cache.resource().edit(lease, object -> new OwnObject(object).restored(time.instant()));
+        cache.resource()
+                .edit(
+                        lease,
+                        object -> new OwnObject(object)
+                                .restored(time.instant())
+                                .with("true", "metadata", "annotations", OwnObject.UNCHECKED_CREDENTIALS));
         return evidence;
     }
 }

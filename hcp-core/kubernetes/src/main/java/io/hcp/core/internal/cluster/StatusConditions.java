@@ -64,7 +64,7 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
         for (String type : types) {
             Optional.ofNullable(facts.found().get(type))
                     .map(this::condition)
-                    .or(() -> stored(type).map(this::again))
+                    .or(() -> stored(type).map(known -> isPending(type, operation, stalled) ? known : again(known)))
                     .ifPresent(all::add);
         }
         MetricsServerCondition.of(object).map(this::condition).ifPresent(all::add);
@@ -73,6 +73,11 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
                 .map(this::condition)
                 .ifPresent(all::add);
         return all;
+    }
+
+    /** Until a description is carried out, the manifests are those of the generation before. */
+    private static boolean isPending(String type, OperationReport operation, boolean stalled) {
+        return type.equals(Condition.MANIFESTS_APPLIED) && (stalled || operation.state() != OperationState.DONE);
     }
 
     /** Whether the status lacks, or still has, what there is to say of the description. */

@@ -8,7 +8,9 @@ import io.hcp.core.internal.cluster.Observation.Found;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.manifests.ManifestApplier;
 import io.hcp.core.internal.cluster.manifests.ManifestSet;
+import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +25,14 @@ record TenantManifests(TenantCache cache, UnderCluster cluster, Time time) {
 
     /** Refuses a description that adds a source which cannot be read. */
     void requireAdded(TenantControlPlane wanted, Found found) {
-        ManifestSet.of(wanted).stream()
-                .filter(set -> AcceptedSpecs.of(found).stream()
-                        .noneMatch(before -> ManifestSet.of(before.spec()).contains(set)))
-                .forEach(set -> set.require(cluster.objects()));
+        List<ManifestSet> added = new ArrayList<>(ManifestSet.of(wanted));
+        if (!added.isEmpty()
+                && found.record().flatMap(TenantRecord::servedVersion).isPresent()) {
+            // Without a status it is unknown which were applied, and may have been deleted since.
+            added.removeAll(ManifestSet.of(
+                    found.own().flatMap(own -> AcceptedSpecs.last(own.object())).orElse(wanted)));
+        }
+        added.forEach(set -> set.require(cluster.objects()));
     }
 
     /** Finds out whether manifests are to be applied, for the next plan. Asks the tenant only if some are reconciled. */
@@ -44,7 +50,13 @@ record TenantManifests(TenantCache cache, UnderCluster cluster, Time time) {
     }
 
     private Optional<String> reasonToApply(List<ManifestSet> sets) {
-        if (sets.isEmpty()) {
+        // An operation with steps would report a tenant as serving that does not answer.
+        boolean silent = cache.visited().isSilent()
+                || cache.resource()
+                        .known()
+                        .filter(own -> TenantProbe.isTold(own.object()))
+                        .isPresent();
+        if (sets.isEmpty() || silent) {
             return Optional.empty();
         }
         Optional<Condition> stored = cache.resource()

@@ -160,6 +160,7 @@ public final class CredentialReconciler implements Watcher, AutoCloseable {
                 ? request.hasFinalizer()
                 : situation.ending()
                         || request.isWaiting()
+                        || !request.hasFinalizer()
                         || situation.tenant().filter(request::isCurrent).isEmpty();
         return open
                 && backoff(request, situation)

@@ -27,6 +27,9 @@ record CredentialRequest(ClusterObject object) {
 
     private static final String FINALIZER = "hcp.io/credential";
     private static final String EXPIRY = "hcp.io/expires-at";
+    /** A copy under another name is a new request. */
+    private static final String ISSUED_AS = "hcp.io/issued-as";
+
     private static final String STATUS = "status";
 
     String uid() {
@@ -62,7 +65,16 @@ record CredentialRequest(ClusterObject object) {
 
     /** Empty until the credential is issued. */
     Optional<Instant> expiresAt() {
-        return object.instant(STATUS, "expiresAt");
+        return object.instant(STATUS, "expiresAt")
+                .or(() -> object.instant("metadata", "annotations", EXPIRY)
+                        .filter(any -> object.annotation(ISSUED_AS).equals(Optional.of(object.name()))));
+    }
+
+    /** The object with its finalizer, and with the expiry where a backup without status keeps it. */
+    ClusterObject withMetadata(Instant expiry) {
+        return (hasFinalizer() ? object : withFinalizer(true))
+                .with(expiry.toString(), "metadata", "annotations", EXPIRY)
+                .with(object.name(), "metadata", "annotations", ISSUED_AS);
     }
 
     boolean isExpired(Instant now) {

@@ -49,7 +49,7 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
                             .formatted(request.tenant(), cluster.namespace()),
                     "create it, or request a credential for another one");
         } else if (request.isCurrent(state.get())) {
-            writeStatus(request, request.issued(state.get(), request.expiresAt().orElseThrow()));
+            markIssued(request, state.get(), request.expiresAt().orElseThrow());
         } else {
             issue(request, state.get());
         }
@@ -80,20 +80,30 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
         AcceptedCredentials accepted = accepted(tenant);
         Optional<Instant> delivered = secret.flatMap(found::expiryOf);
         if (delivered.isPresent() && accepted.has(found)) {
-            writeStatus(found, found.issued(state, delivered.get()));
+            markIssued(found, state, delivered.get());
             return;
         }
         secret.ifPresent(outdated -> cluster.objects().delete(lease, outdated));
-        CredentialRequest request = found;
-        if (found.hasFinalizer()) {
+        if (found.hasFinalizer() || found.expiresAt().isPresent()) {
             revoke(found, accepted);
-        } else {
-            request = new CredentialRequest(cluster.objects().replace(lease, found.withFinalizer(true)));
         }
-        Instant expiry = request.expiresAt().orElse(now.plus(request.validFor()).truncatedTo(ChronoUnit.SECONDS));
+        CredentialRequest request = found.hasFinalizer()
+                ? found
+                : new CredentialRequest(cluster.objects().replace(lease, found.withFinalizer(true)));
+        Instant latest = now.plus(request.validFor()).truncatedTo(ChronoUnit.SECONDS);
+        Instant expiry = request.expiresAt().filter(latest::isAfter).orElse(latest);
         IssuedCredential credential = new CredentialIssuer(cluster.pods(), tenant, request).issue(now, expiry);
         cluster.objects().create(lease, request.secret(credential));
-        writeStatus(request, request.issued(state, credential.expiry()));
+        markIssued(request, state, credential.expiry());
+    }
+
+    /** Also restores what {@code kubectl replace} removes. */
+    private void markIssued(CredentialRequest request, TenantState tenant, Instant expiry) {
+        ClusterObject marked = request.withMetadata(expiry);
+        CredentialRequest stored = marked.equals(request.object())
+                ? request
+                : new CredentialRequest(cluster.objects().replace(lease, marked));
+        writeStatus(stored, stored.issued(tenant, expiry));
     }
 
     private void finish(CredentialRequest request, Optional<ClusterObject> tenant) {

@@ -34,7 +34,7 @@ public final class ManifestApplier {
     private final ApiDiscovery discovery;
     private final Time time;
     private final long begun;
-    private final Map<String, ManifestSet> owners = new HashMap<>();
+    private final Map<String, String> reconciled = new HashMap<>();
     private long definitionsServedBy;
 
     /**
@@ -140,9 +140,9 @@ public final class ManifestApplier {
                                 manifest,
                                 "the tenant does not serve this kind in " + manifest.apiVersion(),
                                 "correct apiVersion and kind, or add the CustomResourceDefinition to this source or an earlier one"));
-        ManifestSet other = set.isReconciled() ? owners.putIfAbsent(path, set) : null;
-        if (other != null) {
-            throw refused(set, manifest, other + " has it already", "describe each object once");
+        if (set.isReconciled()
+                && !reconciled.computeIfAbsent(path, any -> manifest.text()).equals(manifest.text())) {
+            throw refused(set, manifest, "an earlier manifest describes it differently", "describe each object once");
         }
         HttpAnswer answer = api.send("PATCH", path + APPLY, manifest.text());
         if (!answer.isSuccess()) {

@@ -72,7 +72,7 @@ record ManifestParser(String file) {
         if (require(document, SEGMENT, "kind").endsWith("List")
                 && at(document, "items") instanceof SequenceNode items) {
             items.getValue().forEach(item -> manifests.add(manifest(item)));
-        } else {
+        } else if (!text(at(document, "kind")).equals("List")) {
             manifests.add(manifest(document));
         }
     }
@@ -125,6 +125,6 @@ record ManifestParser(String file) {
         return new HcpException(
                 ErrorKind.BLOCKED,
                 ManifestSet.FIELD + file + " " + problem,
-                "correct or remove the entry: each one has to be a file that kubectl apply takes");
+                "correct or remove the entry: each one has to be Kubernetes objects as YAML without tabs, or one JSON object");
     }
 }

@@ -288,7 +288,7 @@ public final class ClusterPlanner {
         if (observed.unfinished() && !steps.has(ClusterTask.AWAIT_ROLLOUT)) { // last, for it may never end
             steps.add(ClusterTask.AWAIT_ROLLOUT, "which was not over before");
         }
-        if (!steps.isEmpty() || observed.inside().manifests().isPresent()) {
+        if (!steps.isEmpty()) {
             steps.add(ClusterTask.AWAIT_READY, "of the whole control plane");
         }
         steps.add(ClusterTask.APPLY_MANIFESTS, observed.inside().manifests());

@@ -43,6 +43,9 @@ public record OwnObject(ClusterObject object) {
     /** Keeps the object until everything else of the tenant is gone. */
     public static final String FINALIZER = "hcp.io/tenant";
 
+    /** Present from a restore until the credentials that came back with the data are revoked. */
+    public static final String UNCHECKED_CREDENTIALS = "hcp.io/unchecked-credentials";
+
     /** When its data was replaced last. */
     private static final String RESTORED_AT = "hcp.io/restored-at";
 

@@ -27,9 +27,9 @@ public final class NamespacePolicy {
 
     /** {@return the policy, and the binding that puts it into force for all namespaces} */
     public static List<InstalledObject> objects() {
-        Map<String, Object> namespaces = Map.of(
+        Map<String, Object> namespaces = Definitions.ordered(
                 "resourceRules",
-                List.of(Map.of(
+                List.of(Definitions.ordered(
                         "apiGroups",
                         List.of(""),
                         "apiVersions",
@@ -38,25 +38,28 @@ public final class NamespacePolicy {
                         List.of("DELETE"),
                         "resources",
                         List.of("namespaces"))));
-        Map<String, Object> policy = Map.of(
+        Map<String, Object> policy = Definitions.ordered(
                 "failurePolicy",
                 "Fail",
                 "paramKind",
-                Map.of("apiVersion", TenantDefinition.GROUP + "/v1alpha1", "kind", "TenantControlPlane"),
+                Definitions.ordered("apiVersion", TenantDefinition.GROUP + "/v1alpha1", "kind", "TenantControlPlane"),
                 "matchConstraints",
                 namespaces,
                 "validations",
-                List.of(Map.of("expression", HARMLESS, "messageExpression", MESSAGE)));
-        Map<String, Object> binding = Map.of(
+                List.of(Definitions.ordered("expression", HARMLESS, "messageExpression", MESSAGE)));
+        Map<String, Object> binding = Definitions.ordered(
                 "policyName",
                 NAME,
                 "validationActions",
                 List.of("Deny"),
                 "paramRef",
-                Map.of("selector", Map.of(), "parameterNotFoundAction", "Allow"));
+                Definitions.ordered("selector", Map.of(), "parameterNotFoundAction", "Allow"));
         return List.of(
-                InstalledObject.of(API, "ValidatingAdmissionPolicy", NAME, Map.of("spec", policy)),
+                InstalledObject.of(API, "ValidatingAdmissionPolicy", NAME, Definitions.ordered("spec", policy)),
                 InstalledObject.of(
-                        API, "ValidatingAdmissionPolicyBinding", NAME + "-binding", Map.of("spec", binding)));
+                        API,
+                        "ValidatingAdmissionPolicyBinding",
+                        NAME + "-binding",
+                        Definitions.ordered("spec", binding)));
     }
 }

@@ -1,0 +1,3 @@
+{{- if .Values.protectNamespaces }}
+{{ .Files.Get "files/namespace-policy.yaml" }}
+{{- end }}
