@@ -34,7 +34,7 @@ final class OperatorProcess implements AutoCloseable {
         log = terminal.file(name + ".log");
         String launcher = Files.readString(Terminal.TOP.resolve("hcp-operator/src/main/jib/usr/local/bin/hcp-operator"))
                 .replace("exec java", "exec \"$JAVA\" -XX:MaxRAM=1g") // the chart's memory limit
-                .replaceFirst("-cp '[^']*'", "");
+                .replaceFirst("-cp '[^']*'", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info");
         ProcessBuilder builder = new ProcessBuilder(
                         "sh",
                         "-c",

@@ -27,14 +27,15 @@ final class Terminal {
     Terminal(Path directory, String kubeconfig) throws IOException {
         this.directory = directory;
         Path bin = Files.createDirectory(directory.resolve("bin"));
-        Files.createSymbolicLink(bin.resolve("kubectl"), Programs.provide("kubectl"));
-        Files.createSymbolicLink(directory.resolve("hcp-operator"), TOP.resolve("hcp-operator"));
-        export("PATH", bin + ":" + System.getenv("PATH"));
+
+        export("PATH", bin + ":" + Programs.provide("kubectl").getParent() + ":" + System.getenv("PATH"));
         export("HOME", directory.toString());
         export(
                 "KUBECONFIG",
                 Files.writeString(directory.resolve("kubeconfig"), kubeconfig).toString());
         export("IMAGE", IMAGE);
+        export("SOURCE", TOP.resolve("hcp-operator").toString());
+        run("mkdir hcp-operator; cp -r \"$SOURCE\"/{chart,manifests} hcp-operator");
     }
 
     Terminal withHelm() {

@@ -114,6 +114,9 @@ final class FabricPresence implements Presence, Watcher {
                 present.add(lease);
             }
         });
+        if (own.isNamespaceEnding()) {
+            present.add(own.name()); // nobody can have a Lease, so each process deletes all tenants
+        }
         return present;
     }
 

@@ -97,6 +97,7 @@ final class ProcessLease {
     private int held;
     private long lastNeeded;
     private Optional<Reply> refusal = Optional.empty();
+    private volatile boolean namespaceEnding;
 
     /** Whether the time in the last renewal is that of the API server. */
     private volatile boolean dated;
@@ -323,6 +324,7 @@ final class ProcessLease {
     }
 
     private CompletableFuture<Boolean> judge(Reply reply, long asked) {
+        namespaceEnding = reply.isNamespaceEnding();
         if (reply.isDone()) {
             stored(FabricObjects.typed(Kind.LEASE, reply.body()));
             if (!dated && rest.clock().ahead().compareTo(BEHIND) < 0) {
@@ -332,7 +334,9 @@ final class ProcessLease {
         } else if (reply.code() == 409 || (reply.code() == 404 && isStored())) {
             return rest.begin("GET", path(name), null, JSON, RENEWAL_LIMIT).thenApply(this::look);
         } else {
-            LOG.warn("Lease {} could not be renewed: {}", name, reply.message());
+            if (!namespaceEnding) {
+                LOG.warn("Lease {} could not be renewed: {}", name, reply.message());
+            }
             refused(reply);
         }
         return CompletableFuture.completedFuture(reply.isDone());
@@ -393,5 +397,10 @@ final class ProcessLease {
         closed = true;
         CompletableFuture<Boolean> last = renewal == null ? CompletableFuture.completedFuture(true) : renewal;
         return last.thenCompose(done -> remove()).whenComplete((done, failure) -> scheduler.shutdownNow());
+    }
+
+    /** Whether the Lease cannot be created because its namespace is being deleted. */
+    boolean isNamespaceEnding() {
+        return namespaceEnding;
     }
 }
