@@ -27,7 +27,8 @@ final class OperatorCluster {
     }
 
     static UnderCluster start(List<Image> images) {
-        Image base = DebianImage.provide("java:17", "java-17", "openjdk-17-jre-headless");
+        Image base = DebianImage.provide(
+                "java:17", "java-17", "openjdk-17-jre-headless", "--essential-hook='mkdir -p $1/usr/share/man/man1'");
         UnderCluster cluster =
                 UnderCluster.start(options -> options.nodes(2).images(images).auditPolicy(requests()));
         cluster.importArchive(archive -> {
