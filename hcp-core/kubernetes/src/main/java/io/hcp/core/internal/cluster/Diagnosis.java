@@ -107,7 +107,9 @@ final class Diagnosis {
 
     private static Finding notReady(ClusterObject pod) {
         return new Finding(
-                "PodNotReady", "pod " + pod.name() + " is not ready", "wait, or look at its events and logs");
+                "PodNotReady",
+                "pod " + pod.name() + " is not ready",
+                "wait, or look at its events and logs" + ifEmpty(pod));
     }
 
     /** Why a pod does not run that people have to do something about. */
@@ -166,7 +168,7 @@ final class Diagnosis {
                                 pod.name(),
                                 container.number("restartCount"),
                                 container.number("lastState", "terminated", "exitCode")),
-                "look at its log: kubectl logs " + pod.name() + " -c " + name + " --previous"));
+                "look at its log: kubectl logs " + pod.name() + " -c " + name + " --previous" + ifEmpty(pod)));
     }
 
     private static Optional<Finding> unscheduled(ClusterObject pod) {
@@ -175,5 +177,12 @@ final class Diagnosis {
                         NOT_SCHEDULED,
                         "pod %s fits on no node: %s".formatted(pod.name(), condition.get("message")),
                         "add nodes or room on them, or change what the pods ask for"));
+    }
+
+    /** A lost volume is only recognised by the uids in the status, which a backup or a deletion may not have kept. */
+    private static String ifEmpty(ClusterObject pod) {
+        return Members.isMember(pod)
+                ? " (if its volume has lost its data: take a snapshot if the tenant still serves, then restore it from a snapshot)"
+                : "";
     }
 }

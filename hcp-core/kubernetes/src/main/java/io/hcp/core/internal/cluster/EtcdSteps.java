@@ -2,10 +2,13 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.plan.ClusterTask;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import java.util.List;
+import java.util.Set;
 
 /** The steps that start, replace, add and recover the members of the tenant's own etcd. */
 record EtcdSteps(StepContext step) {
@@ -16,10 +19,15 @@ record EtcdSteps(StepContext step) {
         return founding().start(members, step.planned().from().isEmpty(), step.desired(), this::withMembers);
     }
 
-    /** Ends the time in which members without data may found an etcd. */
+    /** Ends the time in which members without data may found an etcd, and notes the volumes that have the data. */
     void endFounding() {
         if (PodTopology.members(step.approved().spec()) > 0) {
             founding().end(step.objects().etcd());
+            TenantResource resource = step.cache().resource();
+            if (resource.known().filter(own -> own.volumes().isEmpty()).isPresent()
+                    && step.isPlanned(ClusterTask.START_CONTROL_PLANE)) {
+                resource.found(step.cache().claims()); // all members have just been ready on them
+            }
         }
     }
 
@@ -42,7 +50,7 @@ record EtcdSteps(StepContext step) {
                         cache.claims(), cache.resource().require().volumes())
                 .renewed();
         String replaced = joining().replace(renewed, step.objects().etcd(), step.desired());
-        cache.resource().found(cache.claims()); // some are others by now
+        cache.resource().found(claimsWithData()); // some are others by now
         return replaced;
     }
 
@@ -52,7 +60,7 @@ record EtcdSteps(StepContext step) {
         TenantCache cache = step.cache();
         String added = joining().add(PodTopology.members(step.approved().spec()), this::withMembers);
         // Noted while the StatefulSet still has the joining form: from then on, a claim that is not noted has no data.
-        cache.resource().found(cache.claims());
+        cache.resource().found(claimsWithData());
         cache.resource().editStatus(step.lease(), cache.resource()::noting);
         step.applying().apply(step.desired().statefulSet().orElseThrow());
         return added;
@@ -73,6 +81,15 @@ record EtcdSteps(StepContext step) {
         String added = addMembers();
         cache.resource().edit(step.lease(), OwnObject::recovered);
         return isolated + "; " + added;
+    }
+
+    /** Only a member that is ready proves its claim: a volume can be lost while other members join. */
+    private List<ClusterObject> claimsWithData() {
+        TenantCache cache = step.cache();
+        List<ClusterObject> claims = cache.claims();
+        Set<String> ready = Members.readyClaims(
+                cache.names(), step.cluster().objects().list(Kind.POD, Members.labels(cache.names())));
+        return claims.stream().filter(claim -> ready.contains(claim.name())).toList();
     }
 
     private JoiningMembers joining() {

@@ -121,4 +121,12 @@ final class Members {
         String phase = pod.text("status", "phase").orElse("");
         return phase.equals("Failed") || phase.equals("Succeeded");
     }
+
+    /** The names of the claims of those members that are ready. */
+    static Set<String> readyClaims(TenantNames names, List<ClusterObject> members) {
+        return members.stream()
+                .filter(Members::isReady)
+                .map(pod -> names.claim(pod.name()))
+                .collect(Collectors.toSet());
+    }
 }

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Takes a tenant away: clients before servers, what its object depends on before the object. */
 record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) {
@@ -121,10 +120,7 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
         List<String> renewed = VolumeClaims.of(claims, notedVolumes()).renewed();
         Set<String> ready = renewed.isEmpty()
                 ? Set.of()
-                : cluster.objects().list(Kind.POD, Members.labels(cache.names())).stream()
-                        .filter(Members::isReady)
-                        .map(pod -> cache.names().claim(pod.name()))
-                        .collect(Collectors.toSet());
+                : Members.readyClaims(cache.names(), cluster.objects().list(Kind.POD, Members.labels(cache.names())));
         List<String> empty = claims.stream()
                 .filter(claim -> renewed.contains(claim.name()) && !ready.contains(claim.name()))
                 .flatMap(claim -> claim.uid().stream())
@@ -249,11 +245,11 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
                 : "there was no volume any more; its keys are kept under tenantId " + tenantId;
     }
 
-    /** Notes whose data it is, and returns the id; a note about another tenant's data stays as it is. */
+    /** Notes whose data it is, and returns the id; a description that was never carried out does not replace a note. */
     private String note(ClusterObject authority, TenantRecord from) {
         Optional<String> own = cache.resource().read().flatMap(OwnObject::keptText);
         Optional<String> noted = authority.annotation(OwnObject.RETAINED_ID);
-        if (own.isEmpty() && noted.isPresent() && !noted.equals(from.spec().tenantId())) {
+        if (own.isEmpty() && noted.isPresent()) {
             return noted.get();
         }
         Optional<String> kept = own.or(() -> OwnObject.notedText(authority));
