@@ -1,0 +1,59 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.spec.form.TenantForm;
+import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.UnderWorld;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** What people and their tools do with objects of the under cluster. */
+record Administrator(UnderWorld world) {
+    List<ClusterObject> all(Kind kind) {
+        return world.objects().values().stream()
+                .filter(object -> object.kind().equals(kind))
+                .toList();
+    }
+
+    void apply(TenantControlPlane tenant) {
+        // An object from a backup has no field managers, so that applying would not remove the invalid gate.
+        Optional.ofNullable(world.objects().get(Kind.TENANT + " " + tenant.name()))
+                .ifPresent(found -> update(found.with(null, "spec", "kubernetes", "featureGates")));
+        world.applyAsOther(new ClusterObject(Kind.TENANT, TenantForm.TENANT.write(tenant))
+                .with("tenants", "metadata", "namespace"));
+    }
+
+    void create(Kind kind, String name, Map<String, Object> spec) {
+        world.applyAsOther(ClusterObject.named(kind, "tenants", name).with(spec, "spec"));
+    }
+
+    void update(ClusterObject object) {
+        write((objects, lease) -> objects.replace(lease, object));
+    }
+
+    /** Creates an object from a backup of it. */
+    void restore(ClusterObject backup, boolean withStatus) {
+        ClusterObject object = backup.with(null, "metadata", "uid").with(null, "metadata", "resourceVersion");
+        write((objects, lease) -> objects.create(lease, withStatus ? object : object.with(null, "status")));
+    }
+
+    /** Removes an object despite its finalizers, and restores it from a backup of that moment. */
+    void replaceFromBackup(ClusterObject object, boolean withStatus) {
+        update(object.with(null, "metadata", "finalizers"));
+        world.destroy(object.id());
+        restore(object, withStatus);
+    }
+
+    private void write(BiConsumer<ClusterObjects, Lease> request) {
+        try (FakeUnderCluster cluster = world.open();
+                Lease lease = cluster.acquire("kubectl")) {
+            request.accept(cluster.objects(), lease);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.api.model.DeletionPolicy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What happens to one tenant after it has become ready.
+ *
+ * @param seed decides the order of threads and the latency of requests
+ */
+record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) {
+    private static final int STEPS = 12;
+    private static final List<Integer> PAUSES = List.of(0, 0, 300, 1_000, 3_000, 8_000, 20_000, 60_000);
+
+    enum Store {
+        ONE_MEMBER,
+        THREE_MEMBERS,
+        SHARED
+    }
+
+    enum Action {
+        APPLY,
+        RECONCILE,
+        CANCEL,
+        DELETE,
+        SNAPSHOT,
+        RESTORE,
+        READ,
+        KUBECTL_APPLY,
+        KUBECTL_INVALID_EDIT,
+        KUBECTL_DELETE_TENANT,
+        KUBECTL_DELETE_OBJECT,
+        KUBECTL_SNAPSHOT,
+        KUBECTL_RESTORE,
+        TENANT_FROM_BACKUP,
+        REQUESTS_FROM_BACKUP,
+        LOSE_VOLUME,
+        LOSE_IMAGES,
+        SET_CLOCK,
+        FAULT
+    }
+
+    /**
+     * One action.
+     *
+     * @param variant chooses the process, object or change
+     * @param millis until the next step
+     */
+    record Step(Action action, int variant, int millis) {}
+
+    /** Each history leaves out some actions, so that the others meet more often. */
+    static History random(long seed) {
+        Random random = new Random(new SplittableRandom(seed).nextLong());
+        List<Action> actions = new ArrayList<>(List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT));
+        Stream.of(Action.values()).filter(any -> random.nextBoolean()).forEach(actions::add);
+        return new History(
+                seed,
+                oneOf(List.of(Store.values()), random),
+                oneOf(List.of(DeletionPolicy.values()), random),
+                Stream.generate(() -> new Step(oneOf(actions, random), random.nextInt(10_000), oneOf(PAUSES, random)))
+                        .limit(STEPS)
+                        .toList());
+    }
+
+    static <T> T oneOf(List<T> values, Random random) {
+        return values.get(random.nextInt(values.size()));
+    }
+
+    /** Removes steps for as long as the history still fails. */
+    History shrink(Predicate<History> fails) {
+        History smallest = this;
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            List<Step> fewer = new ArrayList<>(smallest.steps);
+            fewer.remove(i);
+            History candidate = new History(seed, store, policy, List.copyOf(fewer));
+            if (fails.test(candidate)) {
+                smallest = candidate;
+            }
+        }
+        return smallest.equals(this) ? this : smallest.shrink(fails);
+    }
+
+    /** Reads what {@link #toString} writes. */
+    static History parse(String text) {
+        List<String> words = List.of(text.split(",", -1));
+        return new History(
+                Long.parseLong(words.get(0)),
+                Store.valueOf(words.get(1)),
+                DeletionPolicy.valueOf(words.get(2)),
+                words.stream()
+                        .skip(3)
+                        .map(step -> step.split(":", -1))
+                        .map(parts -> new Step(
+                                Action.valueOf(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2])))
+                        .toList());
+    }
+
+    @Override
+    public String toString() {
+        return seed + "," + store + "," + policy.name()
+                + steps.stream()
+                        .map(step -> "," + step.action() + ":" + step.variant() + ":" + step.millis())
+                        .collect(Collectors.joining());
+    }
+}

@@ -1,0 +1,217 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.api.etcd.KeyRange;
+import io.hcp.api.etcd.KeyValue;
+import io.hcp.api.etcd.Octets;
+import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.record.RecordAnnotation;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.testbed.fake.FakeEtcd;
+import io.hcp.testbed.fake.ServingCertificate;
+import io.hcp.testbed.fake.UnderWorld;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Knows what tenant acme has acknowledged to its clients, and checks the invariants after each turn of any thread. */
+final class Model {
+    static final String TENANT = "TenantControlPlane acme";
+    static final String ID = "t234bcdfghjkmnpq";
+    static final String NEIGHBOUR_ID = "t345cdfghjkmnpqr";
+    static final String VALUE = "write-";
+
+    private static final Duration BETWEEN_WRITES = Duration.ofSeconds(3);
+
+    private final UnderWorld world;
+    private final SnapshotFiles snapshots;
+    private final Trace trace;
+    private final boolean shared;
+    private final List<Object> neighbour;
+
+    private final Set<String> acknowledged = new TreeSet<>();
+    private Optional<X509Certificate> authority = Optional.empty();
+    private Map<String, ClusterObject> objects = Map.of();
+    private Optional<String> restoring = Optional.empty();
+    private int requestedRestores;
+    /** The policies that the tenant has had since its deletion began. */
+    private final Set<String> policies = new TreeSet<>();
+
+    private long nextWrite;
+
+    Model(UnderWorld world, SnapshotFiles snapshots, Trace trace, boolean shared) {
+        this.world = world;
+        this.snapshots = snapshots;
+        this.trace = trace;
+        this.shared = shared;
+        world.etcd().store(new KeyValue(Octets.utf8("/" + NEIGHBOUR_ID + "/pods/one"), Octets.utf8("neighbour"), 0));
+        this.neighbour = neighbour();
+    }
+
+    void restoreRequested() {
+        requestedRestores++;
+    }
+
+    Optional<ClusterObject> tenant() {
+        return Optional.ofNullable(world.objects().get(TENANT));
+    }
+
+    void check() {
+        Map<String, ClusterObject> now = world.objects();
+        boolean write = world.time().nanoTime() >= nextWrite;
+        if (now != objects) {
+            objects = now;
+            followDeletion();
+            followRestore();
+            checkCertificates();
+        } else if (!write) {
+            return;
+        }
+        List<FakeEtcd> serving = serving();
+        serving.forEach(etcd -> {
+            Set<String> missing = new TreeSet<>(acknowledged);
+            etcd.entries(KeyRange.below(prefix()))
+                    .forEach(entry -> missing.remove(entry.value().text()));
+            Violation.require(
+                    missing.isEmpty(),
+                    "the tenant serves without acknowledged objects",
+                    () -> missing.size() + " of " + acknowledged.size());
+        });
+        if (write) {
+            nextWrite = world.time().nanoTime() + BETWEEN_WRITES.toNanos();
+            serving.stream()
+                    .findFirst()
+                    .filter(any -> !policies.contains("Delete"))
+                    .ifPresent(this::write);
+        }
+    }
+
+    /** Clients begin once the tenant was reported ready. */
+    private void write(FakeEtcd etcd) {
+        if (authority.isEmpty()
+                && tenant().flatMap(own -> own.text("status", "phase")).equals(Optional.of("Ready"))) {
+            authority = certificate("acme-ca", "tls.crt");
+        }
+        String value = VALUE + world.time().nanoTime();
+        if (authority.isPresent()) {
+            etcd.store(new KeyValue(Octets.utf8(prefix() + value), Octets.utf8(value), 0));
+            acknowledged.add(value);
+            trace.occurred("write acknowledged");
+        }
+    }
+
+    private String prefix() {
+        return (shared ? "/" + ID : "/registry") + "/pods/";
+    }
+
+    private Stream<ClusterObject> readyPods(String component) {
+        return objects.values().stream()
+                .filter(pod -> pod.kind().equals(Kind.POD)
+                        && pod.name().startsWith("acme-")
+                        && pod.label(ObjectMetadata.COMPONENT_LABEL).equals(Optional.of(component))
+                        && pod.objects("status", "conditions").contains(Map.of("type", "Ready", "status", "True")));
+    }
+
+    /** Each etcd from which a client can get an answer. Nothing is promised while a restore is under way. */
+    List<FakeEtcd> serving() {
+        if (restoring.isPresent()
+                || readyPods(ObjectMetadata.CONTROL_PLANE).findAny().isEmpty()) {
+            return List.of();
+        }
+        return shared
+                ? List.of(world.etcd())
+                : readyPods(ObjectMetadata.ETCD)
+                        .flatMap(pod -> world.etcdOfMember(pod.name()).stream())
+                        .distinct()
+                        .toList();
+    }
+
+    private void followDeletion() {
+        Optional<ClusterObject> deleting = tenant().filter(ClusterObject::isDeleting);
+        deleting.ifPresent(own ->
+                policies.add(own.text("spec", "lifecycle", "deletionPolicy").orElse("Delete")));
+        if (policies.contains("Delete")) {
+            forget();
+        }
+        if (deleting.isEmpty()) {
+            if (policies.contains("Snapshot") && !objects.containsKey("Secret acme-ca") && !acknowledged.isEmpty()) {
+                Violation.require(
+                        snapshots.all().stream().anyMatch(last -> last.values().containsAll(acknowledged)),
+                        "the last snapshot lacks acknowledged objects",
+                        acknowledged::size);
+                forget();
+            }
+            policies.clear();
+        }
+    }
+
+    private void forget() {
+        acknowledged.clear();
+        authority = Optional.empty();
+    }
+
+    private void followRestore() {
+        Optional<RecordAnnotation> record = tenant().flatMap(own -> new OwnObject(own).kept());
+        Optional<String> now = record.flatMap(RecordAnnotation::restoring);
+        if (now.isPresent() && !now.equals(restoring)) {
+            Violation.require(
+                    restoring.isPresent() || requestedRestores-- > 0,
+                    "a restore runs that nobody has requested",
+                    now::get);
+            SnapshotFiles.Content snapshot = snapshots.all().stream()
+                    .filter(found -> found.head().id().equals(now.get()))
+                    .findFirst()
+                    .orElseThrow();
+            acknowledged.clear();
+            acknowledged.addAll(snapshot.values());
+            trace.occurred("restore begun");
+        }
+        restoring = now;
+    }
+
+    private Optional<X509Certificate> certificate(String secret, String key) {
+        return Optional.ofNullable(objects.get("Secret " + secret))
+                .flatMap(found -> found.text("data", key))
+                .map(ServingCertificate::parse);
+    }
+
+    private void checkCertificates() {
+        authority.ifPresent(known -> Violation.require(
+                certificate("acme-ca", "tls.crt").orElse(known).equals(known),
+                "the authority was replaced",
+                known::getSubjectX500Principal));
+        ServingCertificate served = ServingCertificate.of("acme", "", PodTopology.PORTS.apiServer());
+        certificate(served.secret(), served.key()).ifPresent(this::requireValid);
+    }
+
+    void requireValid(X509Certificate certificate) {
+        Instant now = world.time().instant();
+        Violation.require(
+                !certificate.getNotBefore().toInstant().isAfter(now)
+                        && certificate.getNotAfter().toInstant().isAfter(now),
+                "a certificate is served that is not valid now",
+                certificate::getSubjectX500Principal);
+    }
+
+    private List<Object> neighbour() {
+        return List.of(
+                world.etcd().entries(KeyRange.below("/" + NEIGHBOUR_ID + "/")),
+                String.valueOf(world.etcd().users().get(NEIGHBOUR_ID)),
+                world.objects().values().stream()
+                        .filter(object -> object.name().startsWith("globe"))
+                        .map(object -> List.of(object.id(), object.uid(), object.object("spec"), object.object("data")))
+                        .toList());
+    }
+
+    void checkNeighbour() {
+        Violation.require(neighbour().equals(neighbour), "the neighbour was touched", () -> "globe");
+    }
+}

@@ -1,0 +1,84 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.api.etcd.Octets;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.testbed.fake.UnderWorld;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Does what the status of a tenant that does not become ready says. */
+record Remedies(UnderWorld world, Actions actions, SnapshotFiles snapshots) {
+    private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(?:=|: )(data-[-a-z0-9]+)");
+
+    /** The messages of the conditions that are false. */
+    static String problem(ClusterObject tenant) {
+        return tenant.objects("status", "conditions").stream()
+                .filter(condition -> "False".equals(condition.get("status")))
+                .map(condition -> String.valueOf(condition.get("message")))
+                .distinct()
+                .collect(Collectors.joining(" / "));
+    }
+
+    /** Returns which remedy was followed; empty if the status names none that applies. */
+    Optional<String> follow(ClusterObject tenant, SimulatedProcess process) {
+        Administrator administrator = new Administrator(world);
+        String problem = problem(tenant);
+        Matcher survivor = SURVIVOR.matcher(problem);
+        List<ClusterObject> keys = actions.deletedKeys().stream()
+                .filter(key -> !world.objects().containsKey(key.id()))
+                .toList();
+        if (problem.matches("(?s).*Secret.*from a backup.*") && !keys.isEmpty()) {
+            keys.forEach(key -> administrator.restore(key, false));
+            return Optional.of("restore Secrets");
+        }
+        if (survivor.find()) {
+            administrator.update(tenant.with(survivor.group(1), "metadata", "annotations", OwnObject.RECOVER_FROM));
+            return Optional.of("recover from a member");
+        }
+        if (tenant.isDeleting() && problem.contains("Retain") && actions.hasLostVolumes()) {
+            administrator.update(tenant.with("Retain", "spec", "lifecycle", "deletionPolicy"));
+            return Optional.of("retain instead");
+        }
+        if (problem.contains("take a snapshot") && actions.hasLostVolumes() && latest().isEmpty()) {
+            String unused = actions.run(History.Action.SNAPSHOT, new Random(0), process);
+            return Optional.of("take a snapshot");
+        }
+        if (problem.contains("call restore") || (problem.contains("from a snapshot") && actions.hasLostVolumes())) {
+            return latest().map(snapshot -> {
+                String unused = actions.restore(process, snapshot);
+                return "restore a snapshot";
+            });
+        }
+        return Optional.empty();
+    }
+
+    /** Whether the tenant says that its data is gone, as it is, and nothing has a copy. */
+    boolean isBeyondRepair(ClusterObject tenant) {
+        return actions.hasLostVolumes()
+                && problem(tenant).contains("from a snapshot")
+                && IntStream.range(0, 3)
+                        .allMatch(member -> !world.objects().containsKey("Pod acme-etcd-" + member)
+                                || world.etcdOfMember("acme-etcd-" + member).isEmpty())
+                && latest().isEmpty();
+    }
+
+    /** Of the present tenant: an earlier one of its name has another authority. */
+    private Optional<SnapshotFiles.Content> latest() {
+        Optional<String> authority = Optional.ofNullable(world.objects().get("Secret acme-ca"))
+                .flatMap(secret -> secret.text("data", "tls.crt"))
+                .map(encoded -> new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8));
+        return snapshots.all().stream()
+                .filter(snapshot -> authority
+                        .map(pem -> snapshot.head().secrets().containsValue(Octets.utf8(pem)))
+                        .orElse(true))
+                .reduce((older, newer) -> newer);
+    }
+}

@@ -1,0 +1,214 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.EtcdAuth;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.api.etcd.EtcdCluster;
+import io.hcp.api.etcd.EtcdConnector;
+import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotDirectory;
+import io.hcp.core.internal.cluster.ClusterBackend;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.Endpoints;
+import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.datastore.Connectors;
+import io.hcp.core.internal.time.Time;
+import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.UnderWorld;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A process of the library that maintains tenants. Each of its requests passes the scheduler, and can be hit by a fault. */
+final class SimulatedProcess {
+    private static final Set<Class<?>> REMOTE = Set.of(
+            ClusterObjects.class,
+            Pods.class,
+            Endpoints.class,
+            TenantConnection.class,
+            EtcdKeys.class,
+            EtcdAuth.class,
+            EtcdCluster.class);
+    private static final Set<String> LOCAL = Set.of("close", "leave", "connect", "toString");
+    private static final Duration WATCH_LAG = Duration.ofSeconds(2);
+    private static final Duration LATE = Duration.ofSeconds(9);
+    private static final int LONGEST_LATENCY_MILLIS = 40;
+
+    /** What can happen to a request. */
+    enum Fault {
+        KILL,
+        LOSE_REQUEST,
+        LOSE_ANSWER,
+        DELAY_ANSWER,
+        REPEAT_REQUEST
+    }
+
+    private final UnderWorld world;
+    private final FakeUnderCluster cluster;
+    private final ScheduledTime time;
+    private final Random random;
+    private final Trace trace;
+    private final HostedControlPlanes hcp;
+    private final Map<Long, Fault> faults = new HashMap<>();
+    private long requests;
+
+    SimulatedProcess(UnderWorld world, Scheduler scheduler, Random random, Trace trace, SnapshotDirectory snapshots) {
+        this.world = world;
+        this.cluster = world.open();
+        this.time = new ScheduledTime(scheduler, cluster);
+        this.random = random;
+        this.trace = trace;
+        this.hcp = HostedControlPlanes.on(new ClusterBackend(intercept(UnderCluster.class, cluster), time, random));
+        time.later(Duration.ZERO, () -> {
+            hcp.maintain(snapshots);
+            deliverEvents();
+        });
+    }
+
+    private void deliverEvents() {
+        cluster.deliverEvents();
+        time.later(WATCH_LAG, this::deliverEvents);
+    }
+
+    /** Makes a call on a thread of this process. It may be refused with a typed error. */
+    void call(Consumer<HostedControlPlanes> call) {
+        time.later(Duration.ZERO, () -> {
+            try {
+                call.accept(hcp);
+            } catch (HcpException e) {
+                trace.note("refused: " + e.getMessage());
+            }
+        });
+    }
+
+    void inject(Fault fault, int afterRequests) {
+        faults.put(requests + 1 + afterRequests, fault);
+    }
+
+    void setClockAhead(Duration ahead) {
+        cluster.time().setAhead(ahead);
+    }
+
+    void heal() {
+        faults.clear();
+        setClockAhead(Duration.ZERO);
+    }
+
+    boolean isDead() {
+        return time.isDead();
+    }
+
+    void kill() {
+        cluster.kill();
+    }
+
+    /** Only after the scheduler has ended its threads. */
+    void close() {
+        hcp.close();
+    }
+
+    private <T> T intercept(Class<T> type, Object target) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, given) -> {
+            Object[] arguments = given == null ? new Object[0] : given;
+            Object result = call(type, target, method, arguments);
+            Class<?> returned = method.getReturnType();
+            if (result instanceof Connectors connectors) {
+                return new Connectors(
+                        connectors.etcd().map(etcd -> intercept(EtcdConnector.class, etcd)), Optional.empty());
+            }
+            return result != null && (REMOTE.contains(returned) || returned == EtcdClient.class)
+                    ? intercept(returned, result)
+                    : result;
+        }));
+    }
+
+    @SuppressWarnings("unchecked")
+    private @Nullable Object call(Class<?> type, Object target, Method method, Object[] arguments) throws Throwable {
+        switch (method.getName()) {
+            case "later" -> {
+                time.later((Duration) arguments[0], (Runnable) arguments[1]);
+                return null;
+            }
+            case "await" -> {
+                return watch(
+                        arguments[0] + " " + arguments[1], (Duration) arguments[3], (Predicate<Optional<ClusterObject>>)
+                                arguments[4]);
+            }
+            case "awaitEnd" -> {
+                ClusterObject object = (ClusterObject) arguments[0];
+                Predicate<Optional<ClusterObject>> ended =
+                        seen -> !seen.flatMap(ClusterObject::uid).equals(object.uid());
+                return ended.test(watch(object.id(), (Duration) arguments[1], ended));
+            }
+            default -> {
+                return REMOTE.contains(type) && !LOCAL.contains(method.getName())
+                        ? send(target, method, arguments)
+                        : invoke(target, method, arguments);
+            }
+        }
+    }
+
+    private Optional<ClusterObject> watch(String id, Duration limit, Predicate<Optional<ClusterObject>> condition) {
+        long deadline = time.nanoTime() + Time.nanos(limit);
+        while (true) {
+            ClusterObject seen = world.objects().get(id);
+            if (condition.test(Optional.ofNullable(seen)) || time.left(deadline).isZero()) {
+                return Optional.ofNullable(seen);
+            }
+            time.waitFor(
+                    time.left(deadline),
+                    () -> !Objects.equals(seen, world.objects().get(id)));
+        }
+    }
+
+    private @Nullable Object send(Object target, Method method, Object[] arguments) throws Throwable {
+        String request = cluster + " " + method.getName() + " "
+                + Stream.of(arguments)
+                        .filter(argument -> argument instanceof Kind || argument instanceof ClusterObject)
+                        .toList();
+        Fault fault = faults.remove(++requests);
+        if (fault != null) {
+            trace.occurred(fault + " hit a request");
+        }
+        if (fault == Fault.KILL) {
+            kill();
+        }
+        time.pause(Duration.ofMillis(random.nextInt(LONGEST_LATENCY_MILLIS)));
+        trace.request(request);
+        Object answer = fault == Fault.LOSE_REQUEST ? null : invoke(target, method, arguments);
+        if (fault == Fault.LOSE_REQUEST || fault == Fault.LOSE_ANSWER) {
+            throw new HcpException(ErrorKind.TIMEOUT, request + " was not answered", "try again");
+        }
+        if (fault == Fault.DELAY_ANSWER) {
+            time.pause(LATE);
+        }
+        return fault == Fault.REPEAT_REQUEST && target instanceof ClusterObjects
+                ? invoke(target, method, arguments)
+                : answer;
+    }
+
+    private static @Nullable Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+}

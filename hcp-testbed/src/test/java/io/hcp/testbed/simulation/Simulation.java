@@ -1,0 +1,163 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.testbed.cluster.SharingWorld;
+import io.hcp.testbed.fake.UnderWorld;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+
+/** One run of a history: two processes of the library, tenant acme with its clients, and a neighbour in a shared etcd. */
+final class Simulation {
+    private static final int PROCESSES = 2;
+    /** Longer than a rollout that times out, followed by the longest backoff. */
+    private static final Duration TO_CONVERGE = Duration.ofMinutes(40);
+
+    private static final Duration PATIENCE = Duration.ofMinutes(16);
+    private static final Duration BETWEEN_REMEDIES = Duration.ofSeconds(30);
+
+    private final UnderWorld world = SharingWorld.open();
+    private final Trace trace = new Trace(world.time());
+    private final List<SimulatedProcess> started = new ArrayList<>();
+    private final List<SimulatedProcess> processes = new ArrayList<>();
+    private final List<String> story = new ArrayList<>();
+    private final History history;
+    private final Random random;
+    private final Scheduler scheduler;
+    private final SnapshotFiles snapshots;
+
+    /** How a history went. */
+    record Result(History history, List<String> story, Trace trace, Optional<Violation> violation) {
+        Optional<String> invariant() {
+            return violation.map(Violation::invariant);
+        }
+
+        /** The same violation with fewer steps. */
+        Result shrunk() {
+            return run(history.shrink(shorter -> run(shorter).invariant().equals(invariant())));
+        }
+
+        @Override
+        public String toString() {
+            return violation.map(Violation::getMessage).orElse("no violation") + "\n"
+                    + String.join("\n", story).indent(2) + "  -Dhcp.history=" + history;
+        }
+    }
+
+    private Simulation(History history, SnapshotFiles snapshots) {
+        this.history = history;
+        this.snapshots = snapshots;
+        this.random = new Random(history.seed());
+        this.scheduler = new Scheduler(world.time(), random);
+    }
+
+    static Result run(History history) {
+        try (SnapshotFiles snapshots = new SnapshotFiles()) {
+            return new Simulation(history, snapshots).run();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Result run() {
+        try {
+            play();
+            return new Result(history, story, trace, Optional.empty());
+        } catch (Violation violation) {
+            return new Result(history, story, trace, Optional.of(violation));
+        } finally {
+            started.forEach(SimulatedProcess::kill);
+            scheduler.close();
+            started.forEach(SimulatedProcess::close);
+        }
+    }
+
+    private void play() {
+        IntStream.range(0, PROCESSES).forEach(i -> processes.add(start()));
+        new Administrator(world).apply(SharingWorld.tenant("globe", Model.NEIGHBOUR_ID));
+        scheduler.run(TO_CONVERGE, () -> isReady("TenantControlPlane globe"));
+        Model model = new Model(world, snapshots, trace, history.store() == History.Store.SHARED);
+        Actions actions = new Actions(world, model, snapshots, history);
+        converge(model, actions);
+        for (History.Step step : history.steps()) {
+            int process = step.variant() % PROCESSES;
+            String details = actions.run(
+                    step.action(), new Random(new SplittableRandom(step.variant()).nextLong()), processes.get(process));
+            if (!details.equals(Actions.NOTHING)) {
+                tell(step.action().toString(), details);
+            }
+            model.check();
+            pass(Duration.ofMillis(step.millis()), model);
+        }
+        pass(BETWEEN_REMEDIES, model);
+        processes.forEach(SimulatedProcess::heal);
+        world.pods().lackImages(image -> false);
+        converge(model, actions);
+        model.checkNeighbour();
+    }
+
+    private void tell(String event, String details) {
+        trace.occurred(event);
+        story.add(String.format(Locale.ROOT, "%7.1f s  %s %s", world.time().nanoTime() / 1e9, event, details));
+    }
+
+    private SimulatedProcess start() {
+        SimulatedProcess process =
+                new SimulatedProcess(world, scheduler, new Random(random.nextLong()), trace, snapshots.directory());
+        started.add(process);
+        return process;
+    }
+
+    private void pass(Duration duration, Model model) {
+        scheduler.run(duration, () -> {
+            model.check();
+            processes.replaceAll(process -> process.isDead() ? start() : process);
+            return false;
+        });
+    }
+
+    /** GitOps applies the description again and again, and somebody follows the remedies. */
+    private void converge(Model model, Actions actions) {
+        Remedies remedies = new Remedies(world, actions, snapshots);
+        for (long round = 0; round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES); round++) {
+            if (model.tenant().filter(ClusterObject::isDeleting).isEmpty()) {
+                new Administrator(world).apply(actions.wanted());
+            }
+            pass(BETWEEN_REMEDIES, model);
+            if (isReady(Model.TENANT) && !model.serving().isEmpty()) {
+                return;
+            }
+            if (model.tenant().filter(remedies::isBeyondRepair).isPresent()) {
+                tell("all volumes lost without a snapshot", "");
+                return;
+            }
+            // A remedy for a pod that is not ready begins with "wait".
+            boolean patient = round < PATIENCE.dividedBy(BETWEEN_REMEDIES);
+            model.tenant()
+                    .filter(tenant -> !(patient && Remedies.problem(tenant).contains("Remedy: wait,")))
+                    .flatMap(tenant -> remedies.follow(tenant, processes.get(0)))
+                    .ifPresent(remedy -> {
+                        if (story.isEmpty() || !story.get(story.size() - 1).contains(remedy)) {
+                            tell("remedy: " + remedy, "");
+                        }
+                    });
+        }
+        String problem = model.tenant().map(Remedies::problem).orElse("it is gone");
+        throw new Violation("the tenant does not converge (" + problem.replaceAll("(?s)[:\\d].*", "") + ")", problem);
+    }
+
+    private boolean isReady(String id) {
+        ClusterObject tenant = world.objects().get(id);
+        return tenant != null
+                && !tenant.isDeleting()
+                && tenant.text("status", "phase").equals(Optional.of("Ready"))
+                && tenant.number("status", "observedGeneration") >= tenant.number("metadata", "generation");
+    }
+}

@@ -1,0 +1,58 @@
+package io.hcp.testbed.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The histories that each build runs. {@code -Dhcp.history=TEXT} runs one that a failure has printed instead. */
+@Tag("data-safety")
+class SimulationTest {
+    private static final int HISTORIES = 20;
+
+    static Stream<History> histories() {
+        return Optional.ofNullable(System.getProperty("hcp.history"))
+                .map(text -> Stream.of(History.parse(text)))
+                .orElseGet(() -> LongStream.rangeClosed(1, HISTORIES).mapToObj(History::random));
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("histories")
+    void history_run_keepsTheInvariants(History history) {
+        Simulation.Result result = Simulation.run(history);
+
+        assertThat(result.violation())
+                .withFailMessage(() -> result.shrunk().toString())
+                .isEmpty();
+        assertThat(result.trace().counts()).containsKey("write acknowledged");
+    }
+
+    @Test
+    void history_sameSeed_sendsTheSameRequestsAtTheSameTimes() {
+        History history = History.random(2);
+        long digest = Simulation.run(history).trace().digest();
+
+        assertThat(Simulation.run(History.parse(history.toString())).trace().digest())
+                .isEqualTo(digest);
+        assertThat(Simulation.run(new History(3, history.store(), history.policy(), history.steps()))
+                        .trace()
+                        .digest())
+                .isNotEqualTo(digest);
+    }
+
+    @Test
+    void shrink_failureThatNeedsTwoSteps_leavesThese() {
+        History history = History.random(1);
+        List<History.Step> cause =
+                List.of(history.steps().get(3), history.steps().get(8));
+
+        assertThat(history.shrink(shorter -> shorter.steps().containsAll(cause)).steps())
+                .isEqualTo(cause);
+    }
+}

@@ -1,0 +1,44 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.core.internal.time.Time;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What happened in one history. {@code -Dhcp.trace} prints it. */
+final class Trace {
+    private static final boolean PRINTED = System.getProperty("hcp.trace") != null;
+
+    private final Time time;
+    private final Map<String, Integer> counts = new TreeMap<>();
+    private long digest;
+
+    Trace(Time time) {
+        this.time = time;
+    }
+
+    void request(String request) {
+        digest = digest * 31 + request.hashCode() + time.nanoTime();
+        note("  " + request);
+    }
+
+    void occurred(String event) {
+        counts.merge(event, 1, Integer::sum);
+        note(event);
+    }
+
+    void note(String text) {
+        if (PRINTED) {
+            System.out.printf(Locale.ROOT, "%9.3f %s%n", time.nanoTime() / 1e9, text);
+        }
+    }
+
+    /** Of all requests, with their order and times. */
+    long digest() {
+        return digest;
+    }
+
+    Map<String, Integer> counts() {
+        return counts;
+    }
+}
