@@ -8,6 +8,8 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hcp.api.Condition;
 import io.hcp.api.TenantCertificate;
 import io.hcp.api.model.Cidr;
@@ -45,6 +47,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Tenants that are ready, as they are stored: each with its own authorities and certificates, drawn up by the library and
@@ -108,6 +111,14 @@ public record StoredFleet(KubernetesClient client, String namespace) {
                         objects.controlPlane().budget(),
                         objects.controlPlane().deployment())
                 .forEach(this::apply);
+        // No controller runs that would observe them.
+        String observed = "{\"status\": {\"observedGeneration\": 1}}";
+        Stream.<HasMetadata>of(
+                        objects.etcd().statefulSet(), objects.controlPlane().deployment())
+                .forEach(workload -> client.resource(workload)
+                        .inNamespace(namespace)
+                        .subresource("status")
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), observed));
         own.setAdditionalProperty("status", status(own, server, claim(objects), certificates));
         var unused = client.resource(own).updateStatus();
     }

@@ -54,6 +54,8 @@ class OperatorFleetProof {
                 try (OperatorProcess second = new OperatorProcess(terminal, "second")) {
                     NAMESPACES.forEach(
                             namespace -> second.awaitLog("maintaining the tenants of namespace " + namespace));
+                    double shared = requestsAtRest(under); // also lets it look at its share
+                    System.out.printf(Locale.ROOT, "  %.1f requests/s while the second instance starts%n", shared);
                     first.kill();
                     Figure.publish(
                             reporter,
