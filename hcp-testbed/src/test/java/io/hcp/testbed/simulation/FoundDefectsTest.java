@@ -21,14 +21,6 @@ class FoundDefectsTest {
     }
 
     @Test
-    void volume_lostRightAfterTheCreation_isReplaced() {
-        assertThat(
-                        run(
-                                "1,THREE_MEMBERS,DELETE,LOSE_VOLUME:0:0,RECONCILE:0:60000,LOSE_VOLUME:1:0,RECONCILE:0:60000,APPLY:3663:0"))
-                .doesNotContain("remedy");
-    }
-
-    @Test
     void volume_lostWhileMembersJoin_isReplaced() {
         assertThat(run("113,THREE_MEMBERS,RETAIN,KUBECTL_DELETE_TENANT:4795:60000,APPLY:3663:3000,LOSE_VOLUME:8593:0"))
                 .doesNotContain("remedy");

@@ -3,7 +3,6 @@ package io.hcp.core.internal.cluster;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.plan.ClusterTask;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
@@ -19,15 +18,10 @@ record EtcdSteps(StepContext step) {
         return founding().start(members, step.planned().from().isEmpty(), step.desired(), this::withMembers);
     }
 
-    /** Ends the time in which members without data may found an etcd, and notes the volumes that have the data. */
+    /** Ends the time in which members without data may found an etcd. */
     void endFounding() {
         if (PodTopology.members(step.approved().spec()) > 0) {
             founding().end(step.objects().etcd());
-            TenantResource resource = step.cache().resource();
-            if (resource.known().filter(own -> own.volumes().isEmpty()).isPresent()
-                    && step.isPlanned(ClusterTask.START_CONTROL_PLANE)) {
-                resource.found(step.cache().claims()); // all members have just been ready on them
-            }
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** The fields of {@code addons}. What belongs to one of them is a group in the resource, so that it can have more later. */
 final class AddonsForm {
-    private static final ObjectForm<ManifestSource, ManifestSource.Builder> MANIFESTS = new ObjectForm<>(
+    static final ObjectForm<ManifestSource, ManifestSource.Builder> MANIFESTS = new ObjectForm<>(
                     ManifestSource::builder,
                     ManifestSource.Builder::build,
                     List.of(

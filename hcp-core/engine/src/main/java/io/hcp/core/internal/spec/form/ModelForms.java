@@ -24,6 +24,7 @@ import io.hcp.api.model.KubeconfigRequest;
 import io.hcp.api.model.KubernetesProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.LifecycleProfile;
+import io.hcp.api.model.ManifestSource;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.PkiProfile;
 import io.hcp.api.model.PodProfile;
@@ -73,6 +74,7 @@ public final class ModelForms {
             entry(TenantControlPlane.class, TenantForm.TENANT),
             entry(DataStore.class, DataStoreForm.DATA_STORE),
             entry(AddonsProfile.class, AddonsForm.ADDONS),
+            entry(ManifestSource.class, AddonsForm.MANIFESTS),
             entry(AdmissionPlugins.class, KubernetesForm.PLUGINS),
             entry(AuditPolicy.class, AuditForm.POLICY),
             entry(AuditResources.class, AuditForm.RESOURCES),
