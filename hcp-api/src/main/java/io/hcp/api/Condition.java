@@ -44,6 +44,12 @@ public record Condition(String type, Status status, String reason, String messag
     public static final String DATASTORE_HAS_SPACE = "DatastoreHasSpace";
 
     /**
+     * Whether all members of the tenant's own etcd are ready. A tenant serves without a minority of them, but survives no further loss.
+     * Only of tenants with several members where that is not so, or was not.
+     */
+    public static final String DATASTORE_MEMBERS_READY = "DatastoreMembersReady";
+
+    /**
      * API servers reach metrics-server, without which Kubernetes cannot finish deleting namespaces. Only of tenants in pods that have
      * metrics-server and no tunnel.
      */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.gateway.Lease;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -123,8 +125,13 @@ class PodsForegroundTest extends RequestedPods {
     /** Deletes the tenant while no process maintains it, so that the garbage collector is first. */
     private void deleteUnattended(boolean noted, Runnable before) {
         Instance ended = instances.remove();
-        if (noted) {
-            ended.hcp.reconcile("acme").await(LIMIT);
+        if (!noted) { // as an earlier version has left it
+            try (Lease lease = ended.cluster.acquire("acme")) {
+                ClusterObject unused = ended.cluster
+                        .objects()
+                        .replaceStatus(
+                                lease, OwnObject.withoutVolumes(object(OWN).orElseThrow()));
+            }
         }
         assertThat(object(OWN).orElseThrow().texts("status", "volumes").isEmpty())
                 .isEqualTo(!noted);

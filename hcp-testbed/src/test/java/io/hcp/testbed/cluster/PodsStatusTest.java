@@ -84,7 +84,7 @@ class PodsStatusTest {
 
     /** Each replica costs one more request, to reach it. */
     @Test
-    void apply_newTenant_costsAboutOneAndAHalfRequestsPerObject() {
+    void apply_newTenant_costsFewRequestsPerObject() {
         FakeUnderCluster cluster = with(hcp -> hcp.apply(ACME).awaitReady(LIMIT));
         List<String> counted = cluster.requests().stream()
                 .filter(request -> !request.startsWith("watch ") && !request.endsWith(" Event"))
@@ -100,8 +100,10 @@ class PodsStatusTest {
                         "get TenantControlPlane",
                         "list Node",
                         "list PersistentVolumeClaim",
+                        "list PersistentVolumeClaim",
                         "list Pod",
                         "list Secret",
+                        "replace Secret",
                         "replaceStatus TenantControlPlane",
                         "replaceStatus TenantControlPlane");
         assertThat((double) (counted.size() + REPLICAS) / objects).isLessThan(1.7);

@@ -269,6 +269,7 @@ class PodsVolumesTest {
     @Test
     void reconcile_volumesNotNoted_notesThemOnce() {
         apply(THREE);
+        outside((objects, lease) -> objects.replaceStatus(lease, OwnObject.withoutVolumes(object(OWN))));
         assertThat(noted()).isEmpty();
 
         assertThat(reconcile().requests()).filteredOn(WRITE::equals).hasSize(1);
@@ -281,8 +282,15 @@ class PodsVolumesTest {
     }
 
     @Test
+    void apply_newTenant_notesItsVolumes() {
+        apply(THREE);
+        assertThat(noted()).containsExactlyInAnyOrder(uid(CLAIM + 0), uid(CLAIM + 1), uid(CLAIM + 2));
+    }
+
+    @Test
     void apply_firstChange_notesTheVolumesWithoutAnotherWrite() {
         apply(ACME);
+        outside((objects, lease) -> objects.replaceStatus(lease, OwnObject.withoutVolumes(object(OWN))));
         TenantControlPlane changed = ACME.withControlPlane(c -> c.scheduler(s -> s.putExtraArg("v", "4")));
         apply(changed);
         assertThat(noted()).containsExactly(uid(CLAIM + 0));

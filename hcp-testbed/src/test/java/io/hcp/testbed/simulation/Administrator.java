@@ -1,10 +1,12 @@
 package io.hcp.testbed.simulation;
 
+import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.spec.form.DataStoreForm;
 import io.hcp.core.internal.spec.form.TenantForm;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
@@ -27,6 +29,16 @@ record Administrator(UnderWorld world) {
                 .ifPresent(found -> update(found.with(null, "spec", "kubernetes", "featureGates")));
         world.applyAsOther(new ClusterObject(Kind.TENANT, TenantForm.TENANT.write(tenant))
                 .with("tenants", "metadata", "namespace"));
+    }
+
+    void apply(DataStore store) {
+        world.applyAsOther(new ClusterObject(Kind.DATA_STORE, DataStoreForm.DATA_STORE.write(store))
+                .with("tenants", "metadata", "namespace"));
+    }
+
+    void deleteWithPod(String claim) {
+        world.destroy(Kind.VOLUME_CLAIM + " " + claim);
+        world.destroy(Kind.POD + " " + claim.substring("data-".length()));
     }
 
     void create(Kind kind, String name, Map<String, Object> spec) {

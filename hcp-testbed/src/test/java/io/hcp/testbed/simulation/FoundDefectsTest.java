@@ -32,4 +32,91 @@ class FoundDefectsTest {
         assertThat(run("90,ONE_MEMBER,SNAPSHOT,SNAPSHOT:0:20000,LOSE_VOLUME:0:1000,KUBECTL_DELETE_TENANT:2680:0"))
                 .contains("remedy: restore a snapshot");
     }
+
+    @Test
+    void volume_lostWhileNothingElseChanges_isReplacedByTheMaintainer() {
+        assertThat(run("1,THREE_MEMBERS,RETAIN,LOSE_VOLUME:0:60000")).doesNotContain("remedy");
+    }
+
+    @Test
+    @Tag("remedy")
+    void volume_lostTogetherWithTheStatus_isNamedAndReplaced() {
+        assertThat(run("1,THREE_MEMBERS,RETAIN,LOSE_VOLUME:0:0,TENANT_FROM_BACKUP:7014:60000"))
+                .contains("without status", "remedy: delete an empty claim");
+    }
+
+    @Test
+    @Tag("remedy")
+    void volumes_twoLostTogetherWithTheStatus_theSurvivorIsNamed() {
+        assertThat(
+                        run(
+                                "308,THREE_MEMBERS,SNAPSHOT,KUBECTL_DELETE_CLAIM:2558:0,KUBECTL_DELETE_CLAIM:2827:3000,TENANT_FROM_BACKUP:4971:11000"))
+                .contains("remedy: recover from a member");
+    }
+
+    @Test
+    @Tag("remedy")
+    void tenant_fromABackupWithoutStatusAndVolumes_doesNotStartEmpty() {
+        assertThat(
+                        run(
+                                "42,ONE_MEMBER,SNAPSHOT,SNAPSHOT:0:8000,KUBECTL_DELETE_CLAIM:6201:8000,TENANT_FROM_BACKUP:7014:4000"))
+                .contains("without status", "remedy: restore a snapshot");
+    }
+
+    @Test
+    void etcd_scaledToZero_startsAgain() {
+        assertThat(run("21,THREE_MEMBERS,DELETE,KUBECTL_EDIT_OBJECT:9138:20000"))
+                .contains("StatefulSet acme-etcd")
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void lastSnapshot_takenByAProcessWhoseClockIsBehind_isAccepted() {
+        assertThat(run("87,THREE_MEMBERS,SNAPSHOT,SET_CLOCK:7808:0,SET_CLOCK:7809:0,DELETE:0:8000"))
+                .contains("PT-10H")
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void retainedTenant_deletedBeforeItServed_comesBack() {
+        assertThat(run("492,SHARED,DELETE,DELETE:7169:60000,KUBECTL_APPLY:3358:3000,KUBECTL_DELETE_TENANT:171:1000"))
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void lastSnapshot_etcdStoppedWhileAMemberJoined_isTaken() {
+        assertThat(
+                        run(
+                                "1027,ONE_MEMBER,SNAPSHOT,KUBECTL_APPLY:182:3000,TENANT_FROM_BACKUP:4921:60000,DELETE_BY_PLAN:1421:0"))
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    @Tag("remedy")
+    void deletion_retainingADeletedClaim_namesAPolicyThatEndsIt() {
+        assertThat(run("1454,THREE_MEMBERS,RETAIN,KUBECTL_DELETE_CLAIM:5303:0,KUBECTL_DELETE_TENANT:7295:3000"))
+                .contains("remedy: leave a snapshot instead");
+    }
+
+    @Test
+    void restore_sharedEtcdWithoutAWriteSinceTheSnapshot_isDone() {
+        assertThat(run("237,SHARED,SNAPSHOT,SNAPSHOT:0:300,RESTORE:0:8000"))
+                .contains("RESTORE")
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void etcd_stoppedWhileAMemberJoined_goesOnByItself() {
+        assertThat(run("1784,ONE_MEMBER,SNAPSHOT,KUBECTL_APPLY:9684:3000,TENANT_FROM_BACKUP:2157:1000"))
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void restore_suspendedWhileAnotherProcessFinishesIt_deletesNothingAfterwards() {
+        Simulation.Result result = Simulation.run(
+                History.parse("5,SHARED,RETAIN,KUBECTL_SNAPSHOT:0:20000,SUSPEND:101:0,KUBECTL_RESTORE:0:60000"));
+
+        assertThat(result.violation()).as("%s", result).isEmpty();
+        assertThat(result.trace().counts()).containsKeys("SUSPEND hit a request", "restore begun");
+    }
 }

@@ -3,6 +3,7 @@ package io.hcp.testbed.simulation;
 import io.hcp.api.model.DeletionPolicy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -21,29 +22,47 @@ record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) 
     enum Store {
         ONE_MEMBER,
         THREE_MEMBERS,
-        SHARED
+        SHARED,
+        POSTGRESQL;
+
+        boolean isShared() {
+            return this == SHARED || this == POSTGRESQL;
+        }
     }
 
     enum Action {
         APPLY,
+        CREATE,
         RECONCILE,
         CANCEL,
         DELETE,
+        DELETE_BY_PLAN,
         SNAPSHOT,
         RESTORE,
         READ,
+        INSPECT,
+        CHANGE_DATA_STORE,
         KUBECTL_APPLY,
         KUBECTL_INVALID_EDIT,
         KUBECTL_DELETE_TENANT,
         KUBECTL_DELETE_OBJECT,
+        KUBECTL_DELETE_CLAIM,
+        KUBECTL_DELETE_REQUEST,
+        KUBECTL_DELETE_DATA_STORE,
+        KUBECTL_EDIT_OBJECT,
+        KUBECTL_COPY_NEIGHBOUR,
         KUBECTL_SNAPSHOT,
+        KUBECTL_SCHEDULE,
         KUBECTL_RESTORE,
+        KUBECTL_CREDENTIAL,
         TENANT_FROM_BACKUP,
         REQUESTS_FROM_BACKUP,
+        DATA_STORE_FROM_BACKUP,
         LOSE_VOLUME,
         LOSE_IMAGES,
         SET_CLOCK,
-        FAULT
+        FAULT,
+        SUSPEND
     }
 
     /**
@@ -54,11 +73,11 @@ record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) 
      */
     record Step(Action action, int variant, int millis) {}
 
-    /** Each history leaves out some actions, so that the others meet more often. */
+    /** Each history leaves out most actions, so that the others meet more often. */
     static History random(long seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         List<Action> actions = new ArrayList<>(List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT));
-        Stream.of(Action.values()).filter(any -> random.nextBoolean()).forEach(actions::add);
+        Stream.of(Action.values()).filter(any -> random.nextInt(3) == 0).forEach(actions::add);
         return new History(
                 seed,
                 oneOf(List.of(Store.values()), random),
@@ -70,6 +89,10 @@ record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) 
 
     static <T> T oneOf(List<T> values, Random random) {
         return values.get(random.nextInt(values.size()));
+    }
+
+    static <T> Optional<T> any(List<T> values, Random random) {
+        return values.isEmpty() ? Optional.empty() : Optional.of(oneOf(values, random));
     }
 
     /** Removes steps for as long as the history still fails. */

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -29,35 +30,67 @@ final class Model {
     static final String NEIGHBOUR_ID = "t345cdfghjkmnpqr";
     static final String VALUE = "write-";
 
+    private static final List<String> AUTHORITIES =
+            List.of("Secret acme-ca", "Secret acme-etcd", "Secret acme-proxy", "Secret acme-sa");
     private static final Duration BETWEEN_WRITES = Duration.ofSeconds(3);
 
     private final UnderWorld world;
     private final SnapshotFiles snapshots;
     private final Trace trace;
-    private final boolean shared;
+    private final Databases databases;
+    private final History.Store store;
     private final List<Object> neighbour;
 
     private final Set<String> acknowledged = new TreeSet<>();
-    private Optional<X509Certificate> authority = Optional.empty();
+    /** The data of the Secrets of the authorities, by their ids. */
+    private final Map<String, Object> authorities = new TreeMap<>();
+
     private Map<String, ClusterObject> objects = Map.of();
     private Optional<String> restoring = Optional.empty();
     private int requestedRestores;
+    private boolean mayHaveLostData;
     /** The policies that the tenant has had since its deletion began. */
     private final Set<String> policies = new TreeSet<>();
 
     private long nextWrite;
 
-    Model(UnderWorld world, SnapshotFiles snapshots, Trace trace, boolean shared) {
+    Model(UnderWorld world, SnapshotFiles snapshots, Trace trace, Databases databases, History.Store store) {
         this.world = world;
         this.snapshots = snapshots;
         this.trace = trace;
-        this.shared = shared;
-        world.etcd().store(new KeyValue(Octets.utf8("/" + NEIGHBOUR_ID + "/pods/one"), Octets.utf8("neighbour"), 0));
+        this.databases = databases;
+        this.store = store;
+        sharedPart(NEIGHBOUR_ID)
+                .orElseThrow()
+                .store(new KeyValue(Octets.utf8("/" + NEIGHBOUR_ID + "/pods/one"), Octets.utf8("neighbour"), 0));
         this.neighbour = neighbour();
     }
 
     void restoreRequested() {
         requestedRestores++;
+    }
+
+    /** The volume goes when the pod ends next, whatever the other members have by then. */
+    void claimDeleted() {
+        mayHaveLostData = true;
+    }
+
+    void volumeLost() {
+        check();
+        mayHaveLostData |= readyMembers() < 2;
+    }
+
+    long readyMembers() {
+        return readyPods(ObjectMetadata.ETCD).count();
+    }
+
+    /** Whether the faults may have left too few volumes. Otherwise no remedy may give up acknowledged writes. */
+    boolean mayHaveLostData() {
+        return mayHaveLostData;
+    }
+
+    void requireWrites() {
+        Violation.require(!acknowledged.isEmpty(), "no write was acknowledged", () -> store);
     }
 
     Optional<ClusterObject> tenant() {
@@ -96,12 +129,14 @@ final class Model {
 
     /** Clients begin once the tenant was reported ready. */
     private void write(FakeEtcd etcd) {
-        if (authority.isEmpty()
+        if (authorities.isEmpty()
                 && tenant().flatMap(own -> own.text("status", "phase")).equals(Optional.of("Ready"))) {
-            authority = certificate("acme-ca", "tls.crt");
+            AUTHORITIES.stream()
+                    .flatMap(id -> Stream.ofNullable(objects.get(id)))
+                    .forEach(secret -> authorities.put(secret.id(), secret.object("data")));
         }
         String value = VALUE + world.time().nanoTime();
-        if (authority.isPresent()) {
+        if (!authorities.isEmpty()) {
             etcd.store(new KeyValue(Octets.utf8(prefix() + value), Octets.utf8(value), 0));
             acknowledged.add(value);
             trace.occurred("write acknowledged");
@@ -109,7 +144,7 @@ final class Model {
     }
 
     private String prefix() {
-        return (shared ? "/" + ID : "/registry") + "/pods/";
+        return (store == History.Store.SHARED ? "/" + ID : "/registry") + "/pods/";
     }
 
     private Stream<ClusterObject> readyPods(String component) {
@@ -126,12 +161,19 @@ final class Model {
                 || readyPods(ObjectMetadata.CONTROL_PLANE).findAny().isEmpty()) {
             return List.of();
         }
-        return shared
-                ? List.of(world.etcd())
+        return store.isShared()
+                ? sharedPart(ID).stream().toList()
                 : readyPods(ObjectMetadata.ETCD)
                         .flatMap(pod -> world.etcdOfMember(pod.name()).stream())
                         .distinct()
                         .toList();
+    }
+
+    /** Where a running API server stores; empty if it is not let in. */
+    private Optional<FakeEtcd> sharedPart(String tenantId) {
+        return store == History.Store.POSTGRESQL
+                ? databases.serve(tenantId)
+                : Optional.of(world.etcd()).filter(etcd -> etcd.users().containsKey(tenantId));
     }
 
     private void followDeletion() {
@@ -140,6 +182,7 @@ final class Model {
                 policies.add(own.text("spec", "lifecycle", "deletionPolicy").orElse("Delete")));
         if (policies.contains("Delete")) {
             forget();
+            mayHaveLostData |= policies.size() > 1; // the policy was changed too late
         }
         if (deleting.isEmpty()) {
             if (policies.contains("Snapshot") && !objects.containsKey("Secret acme-ca") && !acknowledged.isEmpty()) {
@@ -155,7 +198,7 @@ final class Model {
 
     private void forget() {
         acknowledged.clear();
-        authority = Optional.empty();
+        authorities.clear();
     }
 
     private void followRestore() {
@@ -166,10 +209,7 @@ final class Model {
                     restoring.isPresent() || requestedRestores-- > 0,
                     "a restore runs that nobody has requested",
                     now::get);
-            SnapshotFiles.Content snapshot = snapshots.all().stream()
-                    .filter(found -> found.head().id().equals(now.get()))
-                    .findFirst()
-                    .orElseThrow();
+            SnapshotFiles.Content snapshot = snapshots.withId(now.get());
             acknowledged.clear();
             acknowledged.addAll(snapshot.values());
             trace.occurred("restore begun");
@@ -184,10 +224,12 @@ final class Model {
     }
 
     private void checkCertificates() {
-        authority.ifPresent(known -> Violation.require(
-                certificate("acme-ca", "tls.crt").orElse(known).equals(known),
-                "the authority was replaced",
-                known::getSubjectX500Principal));
+        authorities.forEach((id, known) -> Violation.require(
+                Optional.ofNullable(objects.get(id))
+                        .filter(secret -> !secret.object("data").equals(known))
+                        .isEmpty(),
+                "an authority was replaced",
+                () -> id));
         ServingCertificate served = ServingCertificate.of("acme", "", PodTopology.PORTS.apiServer());
         certificate(served.secret(), served.key()).ifPresent(this::requireValid);
     }
@@ -203,7 +245,7 @@ final class Model {
 
     private List<Object> neighbour() {
         return List.of(
-                world.etcd().entries(KeyRange.below("/" + NEIGHBOUR_ID + "/")),
+                sharedPart(NEIGHBOUR_ID).map(part -> part.entries(KeyRange.below("/" + NEIGHBOUR_ID + "/"))),
                 String.valueOf(world.etcd().users().get(NEIGHBOUR_ID)),
                 world.objects().values().stream()
                         .filter(object -> object.name().startsWith("globe"))

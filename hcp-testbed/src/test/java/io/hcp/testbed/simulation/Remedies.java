@@ -8,14 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Does what the status of a tenant that does not become ready says. */
-record Remedies(UnderWorld world, Actions actions, SnapshotFiles snapshots) {
+record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles snapshots) {
+    private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-([-a-z0-9]+))");
+    private static final Pattern LAST_SNAPSHOT =
+            Pattern.compile("(TenantSnapshot [-a-z0-9]+), the last one .* delete it");
     private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(?:=|: )(data-[-a-z0-9]+)");
 
     /** The messages of the conditions that are false. */
@@ -32,41 +33,61 @@ record Remedies(UnderWorld world, Actions actions, SnapshotFiles snapshots) {
         Administrator administrator = new Administrator(world);
         String problem = problem(tenant);
         Matcher survivor = SURVIVOR.matcher(problem);
-        List<ClusterObject> keys = actions.deletedKeys().stream()
+        List<ClusterObject> keys = actions.commands().deletedKeys().stream()
                 .filter(key -> !world.objects().containsKey(key.id()))
                 .toList();
         if (problem.matches("(?s).*Secret.*from a backup.*") && !keys.isEmpty()) {
             keys.forEach(key -> administrator.restore(key, false));
             return Optional.of("restore Secrets");
         }
-        if (survivor.find()) {
+
+        if (survivor.find() && model.mayHaveLostData()) {
             administrator.update(tenant.with(survivor.group(1), "metadata", "annotations", OwnObject.RECOVER_FROM));
             return Optional.of("recover from a member");
         }
-        if (tenant.isDeleting() && problem.contains("Retain") && actions.hasLostVolumes()) {
+        if (tenant.isDeleting() && problem.contains("deletionPolicy to Snapshot")) {
+            administrator.update(tenant.with("Snapshot", "spec", "lifecycle", "deletionPolicy"));
+            return Optional.of("leave a snapshot instead");
+        }
+        Matcher last = LAST_SNAPSHOT.matcher(problem);
+        if (last.find() && world.objects().containsKey(last.group(1)) && !model.mayHaveLostData()) {
+            world.destroy(last.group(1));
+            return Optional.of("delete the last snapshot to have it taken again");
+        }
+        if (tenant.isDeleting() && problem.contains("Retain") && model.mayHaveLostData()) {
             administrator.update(tenant.with("Retain", "spec", "lifecycle", "deletionPolicy"));
             return Optional.of("retain instead");
         }
-        if (problem.contains("take a snapshot") && actions.hasLostVolumes() && latest().isEmpty()) {
-            String unused = actions.run(History.Action.SNAPSHOT, new Random(0), process);
+        if (problem.contains("take a snapshot") && model.mayHaveLostData() && latest().isEmpty()) {
+            String unused = actions.calls().snapshot(process);
             return Optional.of("take a snapshot");
         }
-        if (problem.contains("call restore") || (problem.contains("from a snapshot") && actions.hasLostVolumes())) {
-            return latest().map(snapshot -> {
-                String unused = actions.restore(process, snapshot);
-                return "restore a snapshot";
-            });
+        if (problem.contains("call restore")
+                || (problem.matches("(?s).*restore the tenant from (it|a snapshot).*") && model.mayHaveLostData())) {
+            return snapshots.all().stream()
+                    .filter(snapshot -> problem.contains(snapshot.head().id()))
+                    .findFirst()
+                    .or(this::latest)
+                    .map(snapshot -> {
+                        String unused = actions.calls().restore(process, snapshot);
+                        return "restore a snapshot";
+                    });
         }
+        Matcher claim = EMPTY_CLAIM.matcher(problem);
+        if (claim.find() && world.etcdOfMember(claim.group(2)).isEmpty()) {
+            administrator.deleteWithPod(claim.group(1));
+            return Optional.of("delete an empty claim");
+        }
+
         return Optional.empty();
     }
 
     /** Whether the tenant says that its data is gone, as it is, and nothing has a copy. */
     boolean isBeyondRepair(ClusterObject tenant) {
-        return actions.hasLostVolumes()
+        return model.mayHaveLostData()
                 && problem(tenant).contains("from a snapshot")
-                && IntStream.range(0, 3)
-                        .allMatch(member -> !world.objects().containsKey("Pod acme-etcd-" + member)
-                                || world.etcdOfMember("acme-etcd-" + member).isEmpty())
+                && model.readyMembers() == 0
+                && !SURVIVOR.matcher(problem(tenant)).find()
                 && latest().isEmpty();
     }
 

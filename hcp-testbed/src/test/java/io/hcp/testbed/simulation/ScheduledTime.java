@@ -53,6 +53,14 @@ record ScheduledTime(Scheduler scheduler, FakeUnderCluster cluster) implements T
         } while (!condition.getAsBoolean() && !left(deadline).isZero());
     }
 
+    /** Stops all threads of this process. */
+    void suspend(Duration duration) {
+        scheduler.suspend(duration);
+        if (isDead()) {
+            throw new Crashed(cluster.toString());
+        }
+    }
+
     void later(Duration delay, Runnable work) {
         scheduler.start(this, delay, () -> {
             if (!isDead()) {

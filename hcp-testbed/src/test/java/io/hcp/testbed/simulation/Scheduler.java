@@ -55,7 +55,7 @@ final class Scheduler implements AutoCloseable {
         BooleanSupplier early = () -> false;
 
         @Nullable
-        Boolean holdsMonitor;
+        Boolean blocksProcess;
 
         Task(Owner owner, Runnable work, long due) {
             this.owner = owner;
@@ -79,10 +79,19 @@ final class Scheduler implements AutoCloseable {
 
     /** Ends the caller's turn until the limit, the condition, or the death of its process. The condition must take no monitor of it. */
     void await(Duration limit, BooleanSupplier condition) {
+        endTurn(limit, condition, null);
+    }
+
+    /** Ends the caller's turn, and gives no other thread of its process one until it has had its next. */
+    void suspend(Duration duration) {
+        endTurn(duration, () -> false, true);
+    }
+
+    private void endTurn(Duration limit, BooleanSupplier condition, @Nullable Boolean blocksProcess) {
         Task task = Objects.requireNonNull(current, "not a simulated thread");
         task.due = after(limit);
         task.early = condition;
-        task.holdsMonitor = null;
+        task.blocksProcess = blocksProcess;
         turnEnded.release();
         task.turn.acquireUninterruptibly();
     }
@@ -113,15 +122,15 @@ final class Scheduler implements AutoCloseable {
         if (last == null || last == task) {
             return true;
         }
-        if (last.holdsMonitor == null) {
+        if (last.blocksProcess == null) {
             long[] id = {Objects.requireNonNull(last.thread).getId()};
-            last.holdsMonitor = ManagementFactory.getThreadMXBean()
+            last.blocksProcess = ManagementFactory.getThreadMXBean()
                             .getThreadInfo(id, true, false)[0]
                             .getLockedMonitors()
                             .length
                     > 0;
         }
-        return !last.holdsMonitor;
+        return !last.blocksProcess;
     }
 
     private void giveTurn(Task task) {

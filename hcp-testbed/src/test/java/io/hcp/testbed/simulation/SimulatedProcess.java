@@ -7,6 +7,8 @@ import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdCluster;
 import io.hcp.api.etcd.EtcdConnector;
 import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlConnector;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotDirectory;
 import io.hcp.core.internal.cluster.ClusterBackend;
@@ -18,6 +20,7 @@ import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.datastore.Connectors;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
@@ -45,10 +48,12 @@ final class SimulatedProcess {
             TenantConnection.class,
             EtcdKeys.class,
             EtcdAuth.class,
-            EtcdCluster.class);
-    private static final Set<String> LOCAL = Set.of("close", "leave", "connect", "toString");
+            EtcdCluster.class,
+            PostgresqlClient.class);
+    private static final Set<String> LOCAL = Set.of("close", "leave", "connect", "keys", "toString");
     private static final Duration WATCH_LAG = Duration.ofSeconds(2);
     private static final Duration LATE = Duration.ofSeconds(9);
+    private static final Duration SUSPENSION = Duration.ofSeconds(70);
     private static final int LONGEST_LATENCY_MILLIS = 40;
 
     /** What can happen to a request. */
@@ -61,6 +66,7 @@ final class SimulatedProcess {
     }
 
     private final UnderWorld world;
+    private final Databases databases;
     private final FakeUnderCluster cluster;
     private final ScheduledTime time;
     private final Random random;
@@ -68,9 +74,19 @@ final class SimulatedProcess {
     private final HostedControlPlanes hcp;
     private final Map<Long, Fault> faults = new HashMap<>();
     private long requests;
+    private long untilSuspension = -1;
+    private boolean suspendsAtKeys;
+    private boolean suspended;
 
-    SimulatedProcess(UnderWorld world, Scheduler scheduler, Random random, Trace trace, SnapshotDirectory snapshots) {
+    SimulatedProcess(
+            UnderWorld world,
+            Databases databases,
+            Scheduler scheduler,
+            Random random,
+            Trace trace,
+            SnapshotDirectory snapshots) {
         this.world = world;
+        this.databases = databases;
         this.cluster = world.open();
         this.time = new ScheduledTime(scheduler, cluster);
         this.random = random;
@@ -102,13 +118,38 @@ final class SimulatedProcess {
         faults.put(requests + 1 + afterRequests, fault);
     }
 
+    /**
+     * Suspends all threads for longer than Leases last.
+     *
+     * @param keys whether only requests for keys of a datastore count
+     */
+    void suspendAfter(int requests, boolean keys) {
+        untilSuspension = requests + 1L;
+        suspendsAtKeys = keys;
+    }
+
+    /** The simulated cluster gives a process no second Lease, so it ends after some time without one. */
+    private void suspend() {
+        trace.occurred("SUSPEND hit a request");
+        cluster.stopRenewing();
+        suspended = true;
+        time.suspend(SUSPENSION);
+        time.later(LATE, this::kill);
+    }
+
     void setClockAhead(Duration ahead) {
         cluster.time().setAhead(ahead);
     }
 
     void heal() {
         faults.clear();
+        untilSuspension = -1;
         setClockAhead(Duration.ZERO);
+    }
+
+    /** Whether it may still act on what it knew before a suspension. */
+    boolean isStale() {
+        return suspended && !isDead();
     }
 
     boolean isDead() {
@@ -131,7 +172,8 @@ final class SimulatedProcess {
             Class<?> returned = method.getReturnType();
             if (result instanceof Connectors connectors) {
                 return new Connectors(
-                        connectors.etcd().map(etcd -> intercept(EtcdConnector.class, etcd)), Optional.empty());
+                        connectors.etcd().map(etcd -> intercept(EtcdConnector.class, etcd)),
+                        Optional.of(intercept(PostgresqlConnector.class, databases)));
             }
             return result != null && (REMOTE.contains(returned) || returned == EtcdClient.class)
                     ? intercept(returned, result)
@@ -140,7 +182,7 @@ final class SimulatedProcess {
     }
 
     @SuppressWarnings("unchecked")
-    private @Nullable Object call(Class<?> type, Object target, Method method, Object[] arguments) throws Throwable {
+    private @Nullable Object call(Class<?> type, Object target, Method method, Object[] arguments) {
         switch (method.getName()) {
             case "later" -> {
                 time.later((Duration) arguments[0], (Runnable) arguments[1]);
@@ -178,7 +220,7 @@ final class SimulatedProcess {
         }
     }
 
-    private @Nullable Object send(Object target, Method method, Object[] arguments) throws Throwable {
+    private @Nullable Object send(Object target, Method method, Object[] arguments) {
         String request = cluster + " " + method.getName() + " "
                 + Stream.of(arguments)
                         .filter(argument -> argument instanceof Kind || argument instanceof ClusterObject)
@@ -192,7 +234,7 @@ final class SimulatedProcess {
         }
         time.pause(Duration.ofMillis(random.nextInt(LONGEST_LATENCY_MILLIS)));
         trace.request(request);
-        Object answer = fault == Fault.LOSE_REQUEST ? null : invoke(target, method, arguments);
+        Object answer = fault == Fault.LOSE_REQUEST ? null : deliver(target, method, arguments);
         if (fault == Fault.LOSE_REQUEST || fault == Fault.LOSE_ANSWER) {
             throw new HcpException(ErrorKind.TIMEOUT, request + " was not answered", "try again");
         }
@@ -204,11 +246,31 @@ final class SimulatedProcess {
                 : answer;
     }
 
-    private static @Nullable Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
+    /** A request to the under cluster can be suspended after its Lease was checked. Datastores have no preconditions that would stop that. */
+    private @Nullable Object deliver(Object target, Method method, Object[] arguments) {
+        if ((suspendsAtKeys && !(target instanceof EtcdKeys)) || --untilSuspension != 0) {
+            return invoke(target, method, arguments);
+        }
+        if (target instanceof ClusterObjects && arguments[0] instanceof Lease lease && lease.isHeld()) {
+            suspend();
+            return cluster.withoutLease(() -> Optional.ofNullable(invoke(target, method, arguments)))
+                    .orElse(null);
+        }
+        Object answer = invoke(target, method, arguments);
+        suspend();
+        return answer;
+    }
+
+    private static @Nullable Object invoke(Object target, Method method, Object[] arguments) {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
-            throw Objects.requireNonNull(e.getCause());
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) Objects.requireNonNull(e.getCause());
+        } catch (IllegalAccessException e) {
+            throw new LinkageError(method.toString(), e);
         }
     }
 }

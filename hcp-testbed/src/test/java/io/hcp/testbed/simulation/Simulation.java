@@ -1,6 +1,7 @@
 package io.hcp.testbed.simulation;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
 import java.io.IOException;
@@ -14,17 +15,19 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-/** One run of a history: two processes of the library, tenant acme with its clients, and a neighbour in a shared etcd. */
+/** One run of a history: two processes of the library, tenant acme with its clients, and a neighbour in a shared datastore. */
 final class Simulation {
     private static final int PROCESSES = 2;
     /** Longer than a rollout that times out, followed by the longest backoff. */
     private static final Duration TO_CONVERGE = Duration.ofMinutes(40);
 
+    private static final List<Kind> CREDENTIALS = List.of(Kind.KUBECONFIG, Kind.JOIN_TOKEN);
     private static final Duration PATIENCE = Duration.ofMinutes(16);
     private static final Duration BETWEEN_REMEDIES = Duration.ofSeconds(30);
 
     private final UnderWorld world = SharingWorld.open();
     private final Trace trace = new Trace(world.time());
+    private final Databases databases = new Databases(world.time());
     private final List<SimulatedProcess> started = new ArrayList<>();
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
@@ -81,11 +84,13 @@ final class Simulation {
 
     private void play() {
         IntStream.range(0, PROCESSES).forEach(i -> processes.add(start()));
-        new Administrator(world).apply(SharingWorld.tenant("globe", Model.NEIGHBOUR_ID));
-        scheduler.run(TO_CONVERGE, () -> isReady("TenantControlPlane globe"));
-        Model model = new Model(world, snapshots, trace, history.store() == History.Store.SHARED);
-        Actions actions = new Actions(world, model, snapshots, history);
+        Platform platform = new Platform(world, history);
+        createNeighbour(platform);
+        Model model = new Model(world, snapshots, trace, databases, history.store());
+        Actions actions =
+                new Actions(world, new Calls(platform, model, snapshots), new Commands(world, platform, model));
         converge(model, actions);
+        model.requireWrites();
         for (History.Step step : history.steps()) {
             int process = step.variant() % PROCESSES;
             String details = actions.run(
@@ -103,14 +108,21 @@ final class Simulation {
         model.checkNeighbour();
     }
 
+    private void createNeighbour(Platform platform) {
+        Administrator administrator = new Administrator(world);
+        administrator.apply(platform.store(Platform.NEIGHBOUR_STORE));
+        administrator.apply(platform.neighbour());
+        scheduler.run(TO_CONVERGE, () -> isReady("TenantControlPlane globe"));
+    }
+
     private void tell(String event, String details) {
         trace.occurred(event);
         story.add(String.format(Locale.ROOT, "%7.1f s  %s %s", world.time().nanoTime() / 1e9, event, details));
     }
 
     private SimulatedProcess start() {
-        SimulatedProcess process =
-                new SimulatedProcess(world, scheduler, new Random(random.nextLong()), trace, snapshots.directory());
+        SimulatedProcess process = new SimulatedProcess(
+                world, databases, scheduler, new Random(random.nextLong()), trace, snapshots.directory());
         started.add(process);
         return process;
     }
@@ -125,17 +137,15 @@ final class Simulation {
 
     /** GitOps applies the description again and again, and somebody follows the remedies. */
     private void converge(Model model, Actions actions) {
-        Remedies remedies = new Remedies(world, actions, snapshots);
+        Remedies remedies = new Remedies(world, actions, model, snapshots);
         for (long round = 0; round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES); round++) {
-            if (model.tenant().filter(ClusterObject::isDeleting).isEmpty()) {
-                new Administrator(world).apply(actions.wanted());
-            }
+            actions.commands().sync();
             pass(BETWEEN_REMEDIES, model);
-            if (isReady(Model.TENANT) && !model.serving().isEmpty()) {
+            if (unfinished(model).isEmpty() && processes.stream().noneMatch(SimulatedProcess::isStale)) {
                 return;
             }
             if (model.tenant().filter(remedies::isBeyondRepair).isPresent()) {
-                tell("all volumes lost without a snapshot", "");
+                tell("most volumes lost without a snapshot", "");
                 return;
             }
             // A remedy for a pod that is not ready begins with "wait".
@@ -149,8 +159,32 @@ final class Simulation {
                         }
                     });
         }
-        String problem = model.tenant().map(Remedies::problem).orElse("it is gone");
+        String problem = model.tenant()
+                .map(Remedies::problem)
+                .filter(text -> !text.isEmpty())
+                .or(() -> unfinished(model))
+                .orElseThrow();
         throw new Violation("the tenant does not converge (" + problem.replaceAll("(?s)[:\\d].*", "") + ")", problem);
+    }
+
+    /** Returns what has not converged yet. */
+    private Optional<String> unfinished(Model model) {
+        if (!isReady(Model.TENANT) || model.serving().isEmpty()) {
+            return Optional.of("it does not serve");
+        }
+        ClusterObject tenant = model.tenant().orElseThrow();
+        if (model.readyMembers() < tenant.number("spec", "dataStore", "etcd", "members")
+                || !Remedies.problem(tenant).isEmpty()) {
+            return Optional.of("a member is not ready");
+        }
+        return world.objects().values().stream()
+                .filter(object -> (object.isDeleting()
+                                && !object.kind().equals(Kind.DATA_STORE)
+                                && !object.kind().equals(Kind.VOLUME_CLAIM))
+                        || (CREDENTIALS.contains(object.kind())
+                                && !object.text("status", "phase").equals(Optional.of("Issued"))))
+                .map(object -> object.kind() + " is pending: " + object.name() + " " + object.object("status"))
+                .findFirst();
     }
 
     private boolean isReady(String id) {

@@ -42,6 +42,14 @@ final class SnapshotFiles implements AutoCloseable {
                 .toList();
     }
 
+    /** Also finds one whose file a schedule has deleted since it was seen. */
+    Content withId(String id) {
+        return Stream.concat(all().stream(), contents.values().stream())
+                .filter(content -> content.head().id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static Content read(Path file) {
         return new SnapshotSource(file.toString(), () -> Files.newByteChannel(file), KEY.identity())
                 .read(reader -> new Content(

@@ -244,9 +244,19 @@ public final class FakeUnderCluster implements UnderCluster {
             return request.get();
         }
         requireHeld(lease);
-        gone = world.time().instant();
+        stopRenewing();
         world.time().advance(UnderWorld.LEASE_LASTS);
         meanwhile.run();
+        return withoutLease(request);
+    }
+
+    /**
+     * Sends a request whose lease was checked before this JVM was suspended.
+     *
+     * @param request which the API server takes, although the lease is lost
+     * @return its answer
+     */
+    public <T> T withoutLease(Supplier<T> request) {
         woken = true;
         try {
             return request.get();
@@ -266,10 +276,17 @@ public final class FakeUnderCluster implements UnderCluster {
         return ++writes;
     }
 
+    /** Stops the renewal of this JVM's Lease for good, as when it is suspended for longer than that lasts. */
+    public void stopRenewing() {
+        gone = world.time().instant();
+    }
+
     /** Kills this JVM now. */
     public void kill() {
         dead = true;
-        gone = world.time().instant();
+        if (gone == null) {
+            stopRenewing();
+        }
     }
 
     /** Has this JVM's watches tell what has changed since its last request. */

@@ -59,6 +59,8 @@ final class UnderControllers {
         long before = world.entries().changes();
         garbage.collect();
         statefulSets.letClaimsGo();
+        workloads(Kind.DEPLOYMENT).forEach(pods::adopt);
+        workloads(Kind.STATEFUL_SET).forEach(pods::adopt);
         workloads(Kind.DEPLOYMENT).forEach(this::deployment);
         workloads(Kind.STATEFUL_SET).forEach(statefulSets::settle);
         budgets.settle();

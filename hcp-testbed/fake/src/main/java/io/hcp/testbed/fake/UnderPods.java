@@ -79,6 +79,29 @@ public final class UnderPods {
                 .orElse(Instant.MAX);
     }
 
+    /** Makes a workload the owner of the pods that its selector matches and that have none, as after a deletion that orphaned them. */
+    void adopt(ClusterObject workload) {
+        Map<String, Object> selector = workload.object("spec", "selector", "matchLabels");
+        world.entries().all(Kind.POD).stream()
+                .filter(pod -> pod.objects("metadata", "ownerReferences").isEmpty() && !selector.isEmpty())
+                .filter(pod -> pod.object("metadata", "labels").entrySet().containsAll(selector.entrySet()))
+                .forEach(pod -> world.entries().place(pod.with(ownedBy(workload), "metadata", "ownerReferences")));
+    }
+
+    private static List<Map<String, Object>> ownedBy(ClusterObject workload) {
+        return List.of(Map.of(
+                "apiVersion",
+                workload.kind().apiVersion(),
+                "kind",
+                workload.kind().name(),
+                "name",
+                workload.name(),
+                "uid",
+                workload.uid().orElse(""),
+                "blockOwnerDeletion",
+                true));
+    }
+
     List<ClusterObject> of(ClusterObject owner) {
         return world.entries().all(Kind.POD).stream()
                 .filter(pod -> pod.isOwnedBy(owner))
@@ -100,20 +123,7 @@ public final class UnderPods {
                 .with("uid-" + world.entries().next(), "metadata", "uid")
                 .with(world.time().instant().toString(), "metadata", "creationTimestamp")
                 .with(labels, "metadata", "labels")
-                .with(
-                        List.of(Map.of(
-                                "apiVersion",
-                                workload.kind().apiVersion(),
-                                "kind",
-                                workload.kind().name(),
-                                "name",
-                                workload.name(),
-                                "uid",
-                                workload.uid().orElse(""),
-                                "blockOwnerDeletion",
-                                true)),
-                        "metadata",
-                        "ownerReferences")
+                .with(ownedBy(workload), "metadata", "ownerReferences")
                 .with(template.object("spec"), "spec");
         Optional<String> refusal = admission.apply(pod);
         if (refusal.isPresent()) {

@@ -8,6 +8,7 @@ import io.hcp.api.etcd.EtcdConnector;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlConnector;
+import io.hcp.api.spi.TenantLease;
 import java.util.Optional;
 
 /**
@@ -51,5 +52,19 @@ public record Connectors(Optional<EtcdConnector> etcd, Optional<PostgresqlConnec
                 "the %1$s at %2$s cannot be reached: nothing was given that speaks with %1$s".formatted(what, address),
                 "depend on io.hcp:hcp-datastore-%1$s, and call local(o -> o.%1$s(new %2$s())), or KubernetesBackend.using(client).%1$s(new %2$s())"
                         .formatted(what, connector));
+    }
+
+    /**
+     * Ties clients to a lease.
+     *
+     * @param lease the right to change a tenant
+     * @return connectors whose clients refuse each request once the lease is lost
+     */
+    public Connectors holding(TenantLease lease) {
+        LeasedClients clients = new LeasedClients(lease);
+        return new Connectors(
+                etcd.map(connector -> address -> clients.guard(EtcdClient.class, connector.connect(address))),
+                postgresql.map(
+                        connector -> address -> clients.guard(PostgresqlClient.class, connector.connect(address))));
     }
 }

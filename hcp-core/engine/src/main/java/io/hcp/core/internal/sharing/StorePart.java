@@ -89,9 +89,12 @@ public interface StorePart {
     static void requireFits(
             DataStores stores, TenantControlPlane tenant, Restoration restoration, boolean isNew, Instant now) {
         restoration.requireReadable(space(stores, tenant));
-        of(stores, tenant).filter(part -> isNew && !part.space().alone()).ifPresent(part -> {
+        of(stores, tenant).filter(part -> !part.space().alone()).ifPresent(part -> {
             boolean unused = part.keys(keys -> {
-                keys.requireAbove(restoration.knownRevision(tenant, part.space(), now), tenant.name());
+                long known = isNew
+                        ? restoration.knownRevision(tenant, part.space(), now)
+                        : restoration.head().revision();
+                keys.requireAbove(known, tenant.name());
                 return true;
             });
         });

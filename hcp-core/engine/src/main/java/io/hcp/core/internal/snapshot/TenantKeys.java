@@ -57,7 +57,7 @@ public record TenantKeys(EtcdKeys keys, KeySpace space, LongConsumer raise) {
      */
     public void requireAbove(long known, String tenant) {
         long latest = revision();
-        if (latest <= known) {
+        if (latest < known) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "the datastore has come to revision %d, and clients of tenant \"%s\" may know revision %d: they would see time go back"

@@ -2,7 +2,6 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.api.Condition;
 import io.hcp.api.Condition.Status;
-import io.hcp.api.error.HcpException;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.NetworkProfile;
@@ -16,12 +15,9 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Condition {@code ApiReachable} of a tenant: whether its API servers are reached from here, and at the address that clients have. */
 record ApiReach(TenantCache cache, UnderCluster cluster) {
-    private static final Logger LOG = LoggerFactory.getLogger(ApiReach.class);
 
     /** Judges a tenant whose address did not answer. */
     Optional<Condition> judge(NetworkProfile network, URI server, URI inside, boolean reachedInside) {
@@ -67,25 +63,8 @@ record ApiReach(TenantCache cache, UnderCluster cluster) {
                 told.filter(known -> known.reason().equals(found.reason())).isEmpty());
     }
 
-    /** Writes what is new. Failing to do so is no reason not to go on with the tenant. */
+    /** Writes what is new. */
     void tell(Lease lease, Time time) {
-        Optional<Condition> news = news();
-        Optional<ClusterObject> before = cache.resource().known().map(OwnObject::object);
-        if (news.isEmpty() || before.isEmpty()) {
-            return;
-        }
-        try {
-            new ObservedStatus(cache, cluster, time)
-                    .edit(
-                            lease,
-                            before.get(),
-                            object -> object.with(
-                                    StatusConditions.observed(object, time.instant())
-                                            .with(news.get()),
-                                    "status",
-                                    "conditions"));
-        } catch (HcpException e) {
-            LOG.warn("the status of {} does not say {}: {}", cache.names().tenant(), news.get(), e.getMessage());
-        }
+        news().ifPresent(condition -> new ObservedStatus(cache, cluster, time).set(lease, condition));
     }
 }

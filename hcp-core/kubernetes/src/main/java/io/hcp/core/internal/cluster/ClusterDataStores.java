@@ -15,6 +15,7 @@ import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.StoreObject;
+import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.datastore.StoreAccess;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.gateway.Lease;
@@ -31,7 +32,16 @@ import java.util.function.Function;
  * The datastores of a namespace: their objects, and the ways to them with the credentials in Secrets. Changes are optimistic: each names
  * the resource version that it starts from, and a tenant that begins to use a datastore changes that version.
  */
-record ClusterDataStores(UnderCluster cluster, Time time) implements DataStores {
+record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease> lease) implements DataStores {
+    ClusterDataStores(UnderCluster cluster, Time time) {
+        this(cluster, time, Optional.empty());
+    }
+
+    /** Returns the same datastores for a step: its connections refuse each request once the lease is lost. */
+    ClusterDataStores holding(Lease held) {
+        return new ClusterDataStores(cluster, time, Optional.of(held));
+    }
+
     @Override
     public List<String> names() {
         return cluster.objects().list(Kind.DATA_STORE, Map.of()).stream()
@@ -47,9 +57,8 @@ record ClusterDataStores(UnderCluster cluster, Time time) implements DataStores 
     @Override
     public <T> T changing(String name, Function<Change, T> work) {
         StoreObjects objects = objects();
-        try (Lease lease = objects.acquire(name)) {
-            return ConflictRetry.run(
-                    () -> work.apply(new StoreChange(objects, databases(), lease, objects.find(name))));
+        try (Lease own = objects.acquire(name)) {
+            return ConflictRetry.run(() -> work.apply(new StoreChange(objects, databases(), own, objects.find(name))));
         }
     }
 
@@ -154,6 +163,10 @@ record ClusterDataStores(UnderCluster cluster, Time time) implements DataStores 
     }
 
     private StoreAccess access() {
-        return new StoreAccess(new ProvidedSecrets(cluster, time), cluster.connectors(), time.clock());
+        Connectors connectors = cluster.connectors();
+        return new StoreAccess(
+                new ProvidedSecrets(cluster, time),
+                lease.map(connectors::holding).orElse(connectors),
+                time.clock());
     }
 }

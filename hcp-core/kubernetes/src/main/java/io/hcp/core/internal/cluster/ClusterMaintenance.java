@@ -124,7 +124,8 @@ final class ClusterMaintenance implements MaintainedBackend {
     }
 
     /** What a tenant's own object says: whether something is to be done. */
-    private record ObjectState(long generation, boolean urgent, boolean deleting, Optional<Instant> paused) {
+    private record ObjectState(
+            long generation, boolean urgent, boolean deleting, boolean memberUnready, Optional<Instant> paused) {
         static ObjectState of(ClusterObject object) {
             long generation = object.number("metadata", "generation");
             boolean observed = object.number("status", "observedGeneration") >= generation;
@@ -134,6 +135,7 @@ final class ClusterMaintenance implements MaintainedBackend {
                     generation,
                     !observed || !calm || object.isDeleting(),
                     object.isDeleting(),
+                    MemberReadiness.isReported(object),
                     MaintenancePause.of(object));
         }
     }
@@ -142,7 +144,10 @@ final class ClusterMaintenance implements MaintainedBackend {
         private final Follower follower;
         private final Map<String, ObjectState> owns = new ConcurrentHashMap<>();
         private final Map<String, Map<String, String>> versions = new ConcurrentHashMap<>();
-        private final Set<String> bereft = ConcurrentHashMap.newKeySet();
+        /** Tenants to reconcile although all their objects have the known versions. */
+        private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
+
+        private final UnreadyMembers unready = new UnreadyMembers(cluster::later, this::unsettle);
         private final Map<String, Boolean> mine = new ConcurrentHashMap<>();
         /** When something was told last of each tenant. */
         private final Map<String, Long> heard = new ConcurrentHashMap<>();
@@ -204,7 +209,18 @@ final class ClusterMaintenance implements MaintainedBackend {
                 if (!version.equals(before) && owns.containsKey(tenant)) {
                     changed(tenant);
                 }
+                if (object.kind().equals(Kind.STATEFUL_SET)) {
+                    ObjectState own = owns.get(tenant);
+                    unready.seen(tenant, object, own != null && own.memberUnready());
+                }
             });
+        }
+
+        private void unsettle(String tenant) {
+            if (owns.containsKey(tenant)) {
+                unsettled.add(tenant);
+                changed(tenant);
+            }
         }
 
         private void changed(String tenant) {
@@ -243,7 +259,8 @@ final class ClusterMaintenance implements MaintainedBackend {
                 owns.remove(object.name());
                 versions.remove(object.name());
                 mine.remove(object.name());
-                bereft.remove(object.name());
+                unsettled.remove(object.name());
+                unready.forget(object.name());
                 heard.remove(object.name());
                 gone.accept(object.name());
                 follower.gone(object.name());
@@ -251,9 +268,11 @@ final class ClusterMaintenance implements MaintainedBackend {
             }
             tenant(object).ifPresent(tenant -> {
                 Optional.ofNullable(versions.get(tenant)).ifPresent(known -> known.remove(object.id()));
+                if (object.kind().equals(Kind.STATEFUL_SET)) {
+                    unready.forget(tenant);
+                }
                 if (owns.containsKey(tenant)) {
-                    bereft.add(tenant);
-                    changed(tenant);
+                    unsettle(tenant);
                     cluster.later(KNOWN, () -> tellIfMissed(tenant, object));
                 }
             });
@@ -311,7 +330,7 @@ final class ClusterMaintenance implements MaintainedBackend {
         public boolean isSettled(String tenant) {
             ObjectState own = owns.get(tenant);
             TenantCache cache = caches.apply(tenant);
-            if (own == null || own.urgent() || bereft.remove(tenant) || new TenantProbe(cache, cluster).isNews()) {
+            if (own == null || own.urgent() || unsettled.remove(tenant) || new TenantProbe(cache, cluster).isNews()) {
                 return false;
             }
             return versions.getOrDefault(tenant, Map.of()).entrySet().stream()
@@ -390,6 +409,7 @@ final class ClusterMaintenance implements MaintainedBackend {
         @Override
         public void close() {
             left = true;
+            unready.clear();
             Optional.ofNullable(following).ifPresent(Following::close);
             Optional.ofNullable(presence).ifPresent(Presence::close);
         }

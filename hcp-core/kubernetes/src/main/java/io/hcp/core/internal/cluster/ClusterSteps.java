@@ -67,7 +67,7 @@ final class ClusterSteps {
             case CREATE_KEY -> createKey();
             case EXPOSE -> new Exposure(cache, cluster, lease, applying, approved).expose();
             case ISSUE -> credentials.issue(step.isPlanned(ClusterTask.SHARE_KEY) ? readingAlone() : approved.record());
-            case ADMIT -> cache.stores().tenants().admit(lease, approved.spec());
+            case ADMIT -> cache.stores().holding(lease).tenants().admit(lease, approved.spec());
             case START_DATASTORE -> etcd.start();
             case ROLL_DATASTORE -> etcd.roll();
             case SHARE_KEY -> shareKey();
@@ -112,9 +112,10 @@ final class ClusterSteps {
 
     private String awaitRollout() {
         TenantRecord tenant = approved.record(); // as it is now: an edit of later is the next operation's
-        boolean datastore = !tenant.bootstrapped() // founders have to begin before the tenant serves
-                || step.isPlanned(ClusterTask.START_DATASTORE)
-                || step.isPlanned(ClusterTask.ROLL_DATASTORE);
+        boolean datastore =
+                (!tenant.bootstrapped() && etcd.isFounding()) // founders have to begin before the tenant serves
+                        || step.isPlanned(ClusterTask.START_DATASTORE)
+                        || step.isPlanned(ClusterTask.ROLL_DATASTORE);
         String versions = new Rollout(cache, cluster, time).await(tenant, step.desired(), datastore);
         // Who has run before may show others, whether these were issued just now or by an operation that did not see
         // the end of it.
@@ -239,6 +240,7 @@ final class ClusterSteps {
 
     private String bootstrap() {
         etcd.endFounding();
+        credentials.recordServed();
         new RestoredCredentials(step).revoke();
         return write(cache.visited().mending(BootstrapRoles.objects()));
     }
@@ -291,6 +293,7 @@ final class ClusterSteps {
 
     private String awaitReady() {
         new Replicas(cache, cluster).awaitReady(time, READY_LIMIT);
+        new MemberReadiness(cache, cluster, time).recheck(lease);
         return "every replica says so, and pods can be created";
     }
 }

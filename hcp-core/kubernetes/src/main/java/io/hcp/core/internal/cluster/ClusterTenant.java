@@ -228,7 +228,8 @@ final class ClusterTenant implements BuiltInTenant {
                 .resolve(
                         new Snapshots(cache, cluster, time, random).wanted(restoration, all),
                         Optional.of(restoration.head().tenant()));
-        StorePart.requireFits(cache.stores(), wanted, restoration, all.own().isEmpty(), time.instant());
+        StorePart.requireFits(
+                cache.stores(), wanted, restoration, all.own().isEmpty(), cluster.serverTime(time.instant()));
         Found running = all.own().isEmpty() ? all : observation.withWorkloadsOfPods(all);
         return ClusterPlanner.restore(wanted, observation.of(running, wanted)).withSnapshot(snapshot);
     }
@@ -258,6 +259,7 @@ final class ClusterTenant implements BuiltInTenant {
     public void adopt(Lease lease) {
         new CertificateStatus(cache, cluster, time).tell(lease);
         new ApiReach(cache, cluster).tell(lease, time);
+        new MemberReadiness(cache, cluster, time).update(lease);
     }
 
     /** What keeps it from being reconciled has to be taken out of the way by those who look at its object. */
@@ -329,6 +331,7 @@ final class ClusterTenant implements BuiltInTenant {
                                         .filter(any -> !AcceptedSpecs.isRefused(own.object())),
                                 StatusConditions.told(own.object(), Condition.WITHIN_QUOTA),
                                 StatusConditions.told(own.object(), Condition.DATASTORE_HAS_SPACE),
+                                StatusConditions.told(own.object(), Condition.DATASTORE_MEMBERS_READY),
                                 MetricsServerCondition.of(own.object()),
                                 StatusConditions.told(own.object(), Condition.MANIFESTS_APPLIED),
                                 StatusConditions.told(own.object(), Condition.API_REACHABLE))

@@ -9,12 +9,14 @@ import io.hcp.core.internal.blueprint.CertificateBlueprint;
 import io.hcp.core.internal.cluster.StatusFacts.Certificates;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.pki.PresentLeaves;
 import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.plan.ClientEndpoint;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.render.SecretObjects;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.gateway.Lease;
@@ -77,9 +79,29 @@ final class Credentials {
                 fresh.serviceAccountPublicKeysPem(),
                 fresh.serviceAccountKey().privateKeyPem());
         nameStore(made, tenant);
+        markServed(made, false);
         made.values().forEach(this::create);
         cache.made(new SecretTexts(cache.names(), made), fresh);
         return "Secrets " + String.join(", ", made.keySet());
+    }
+
+    /** Records that clients can store objects from now on. */
+    void recordServed() {
+        Optional<ClusterObject> unused = ConflictRetry.run(() -> {
+            Optional<ClusterObject> authority = cache.clusterAuthority();
+            try {
+                if (Served.of(authority) == Served.NO) {
+                    authority.ifPresent(
+                            secret -> cache.seen(cluster.objects().replace(lease, Served.record(secret, true))));
+                }
+                return authority;
+            } catch (HcpException e) {
+                if (e.kind() == ErrorKind.CONFLICT) {
+                    SecretTexts unusedSecrets = cache.readSecrets();
+                }
+                throw e;
+            }
+        });
     }
 
     /** Creates them as a snapshot has them. */
@@ -93,6 +115,7 @@ final class Credentials {
         }
         draw(made, cache.names().serviceAccountKey(), text(files, "pki/sa.pub"), text(files, "pki/sa.key"));
         nameStore(made, tenant);
+        markServed(made, true);
         made.values().forEach(this::create);
         agreedKeys()
                 .forEach(key -> create(
@@ -112,6 +135,11 @@ final class Credentials {
                 .map(Octets::text)
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.SNAPSHOT_UNREADABLE, "the snapshot has no " + path, "use another snapshot"));
+    }
+
+    private void markServed(Map<String, ClusterObject> made, boolean served) {
+        made.computeIfPresent(
+                cache.names().authority(Authority.CLUSTER), (name, secret) -> Served.record(secret, served));
     }
 
     private void nameStore(Map<String, ClusterObject> made, TenantControlPlane tenant) {

@@ -5,6 +5,7 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.DesiredObjects;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.gateway.Lease;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
- * Starts a tenant's own etcd, none of whose members is there. Only if there is no volume do they found it. Otherwise as many start as
+ * Starts a tenant's own etcd, none of whose members is there. They found it only if there is no volume, or if the tenant has never served. Otherwise as many start as
  * have volumes, and the others are added to them.
  */
 record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, ServerSideApply applying) {
@@ -28,17 +29,26 @@ record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, Serv
     String start(int wanted, boolean isNew, DesiredObjects desired, IntFunction<EtcdObjects> drawn) {
         List<ClusterObject> claims = isNew ? List.of() : cache.claims();
         List<ClusterObject> objects = new ArrayList<>(desired.datastore());
-        if (claims.isEmpty()) {
-            drawn.apply(wanted).founders(true).map(ObjectRenderer::drawn).ifPresent(secret -> objects.add(0, secret));
-        } else {
+        int members = claims.isEmpty()
+                ? wanted
+                : Math.min(wanted, VolumeClaims.of(claims, List.of()).members());
+        if (!claims.isEmpty()) {
             note(claims);
-            int members = Math.min(wanted, VolumeClaims.of(claims, List.of()).members());
             objects.set(
                     objects.size() - 1,
                     ObjectRenderer.drawn(drawn.apply(members).statefulSet()));
         }
+        if (claims.isEmpty() || hasNeverServed()) {
+            drawn.apply(members).founders(true).map(ObjectRenderer::drawn).ifPresent(secret -> objects.add(0, secret));
+        }
         objects.forEach(applying::apply);
         return objects.stream().map(ClusterObject::id).collect(Collectors.joining(", "));
+    }
+
+    /** Then its members may have got their volumes, and never have started. */
+    private boolean hasNeverServed() {
+        return Served.of(cache.clusterAuthority()) == Served.NO
+                && !cache.resource().require().isBootstrapped();
     }
 
     /** Notes which claims have data, before new ones are created. */
@@ -53,6 +63,16 @@ record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, Serv
                     .toList();
             cache.resource().editStatus(lease, object -> OwnObject.withVolumes(object, uids));
         }
+    }
+
+    /** Members that were rendered without a Secret of founders always may. */
+    boolean isOpen(EtcdObjects drawn) {
+        return drawn.founders(true)
+                .map(ObjectRenderer::drawn)
+                .map(open -> cache.live(open.id())
+                        .filter(live -> live.object("data").equals(open.object("data")))
+                        .isPresent())
+                .orElse(true);
     }
 
     /** Once the tenant serves, a member without data has lost it, and must not found anything. */

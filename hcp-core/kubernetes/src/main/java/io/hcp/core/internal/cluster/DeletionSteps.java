@@ -52,7 +52,10 @@ record DeletionSteps(StepContext step) {
     }
 
     private StorePart part() {
-        return StorePart.of(step.cache().stores(), step.approved().wanted()).orElseThrow();
+        return StorePart.of(
+                        step.cache().stores().holding(step.lease()),
+                        step.approved().wanted())
+                .orElseThrow();
     }
 
     String remove() {

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,11 +41,16 @@ final class Diagnosis {
             List<ClusterObject> events,
             Optional<ClusterObject> workload) {
         boolean served = pods.stream().anyMatch(pod -> Members.isReplica(pod) && Members.isReady(pod));
+        long ready = pods.stream()
+                .filter(pod -> Members.isMember(pod) && Members.isReady(pod))
+                .count();
+        boolean quorum =
+                etcd.filter(set -> 2 * ready > set.number("spec", "replicas")).isPresent();
         Optional<Finding> found = etcd.flatMap(set -> withoutQuorum(pods, set, events))
                 .or(() -> etcd.flatMap(set -> refusedMember(pods, set, events)))
-                .or(() -> withCause(pods))
+                .or(() -> withCause(pods, quorum))
                 .or(() -> workload.flatMap(Diagnosis::refusedReplica))
-                .or(() -> waiting(pods).findFirst().map(Diagnosis::notReady))
+                .or(() -> waiting(pods).findFirst().map(pod -> notReady(pod, quorum)))
                 .or(() -> workload.isEmpty() ? GONE : Optional.empty());
         return served ? found : found.map(Finding::asOutage);
     }
@@ -75,8 +81,8 @@ final class Diagnosis {
     }
 
     /** Others may just wait for a pod with a cause. */
-    private static Optional<Finding> withCause(List<ClusterObject> pods) {
-        return waiting(pods).flatMap(pod -> cause(pod).stream()).findFirst();
+    private static Optional<Finding> withCause(List<ClusterObject> pods, boolean quorum) {
+        return waiting(pods).flatMap(pod -> cause(pod, quorum).stream()).findFirst();
     }
 
     private static Optional<Finding> withoutQuorum(
@@ -90,9 +96,9 @@ final class Diagnosis {
         if (wanted == 1 || ready >= quorum) {
             return Optional.empty();
         }
-        Optional<Finding> cause = withCause(members)
+        Optional<Finding> cause = withCause(members, false)
                 .or(() -> refusedMember(pods, etcd, events))
-                .or(() -> waiting(members).findFirst().map(Diagnosis::notReady));
+                .or(() -> waiting(members).findFirst().map(pod -> notReady(pod, false)));
         Finding found = new Finding(
                 "EtcdWithoutQuorum",
                 "etcd has no quorum: %d of %d members are ready, %d are needed; %s"
@@ -105,18 +111,22 @@ final class Diagnosis {
         return Optional.of(found.asOutage());
     }
 
-    private static Finding notReady(ClusterObject pod) {
+    private static Finding notReady(ClusterObject pod, boolean quorum) {
         return new Finding(
                 "PodNotReady",
                 "pod " + pod.name() + " is not ready",
-                "wait, or look at its events and logs" + ifEmpty(pod));
+                "wait, or look at its events and logs" + ifEmpty(pod, quorum));
     }
 
     /** Why a pod does not run that people have to do something about. */
     static Optional<Finding> cause(ClusterObject pod) {
+        return cause(pod, false);
+    }
+
+    private static Optional<Finding> cause(ClusterObject pod, boolean quorum) {
         for (Map<String, Object> container : Members.containerStatuses(pod)) {
             ClusterObject status = new ClusterObject(pod.kind(), container);
-            Optional<Finding> found = waiting(pod, status).or(() -> restarting(pod, status));
+            Optional<Finding> found = waiting(pod, status).or(() -> restarting(pod, status, quorum));
             if (found.isPresent()) {
                 return found;
             }
@@ -146,7 +156,7 @@ final class Diagnosis {
         return Optional.empty();
     }
 
-    private static Optional<Finding> restarting(ClusterObject pod, ClusterObject container) {
+    private static Optional<Finding> restarting(ClusterObject pod, ClusterObject container, boolean quorum) {
         String name = container.text("name").orElse("");
         if (container
                 .text("lastState", "terminated", "reason")
@@ -168,7 +178,7 @@ final class Diagnosis {
                                 pod.name(),
                                 container.number("restartCount"),
                                 container.number("lastState", "terminated", "exitCode")),
-                "look at its log: kubectl logs " + pod.name() + " -c " + name + " --previous" + ifEmpty(pod)));
+                "look at its log: kubectl logs " + pod.name() + " -c " + name + " --previous" + ifEmpty(pod, quorum)));
     }
 
     private static Optional<Finding> unscheduled(ClusterObject pod) {
@@ -180,9 +190,13 @@ final class Diagnosis {
     }
 
     /** A lost volume is only recognised by the uids in the status, which a backup or a deletion may not have kept. */
-    private static String ifEmpty(ClusterObject pod) {
-        return Members.isMember(pod)
-                ? " (if its volume has lost its data: take a snapshot if the tenant still serves, then restore it from a snapshot)"
-                : "";
+    private static String ifEmpty(ClusterObject pod, boolean quorum) {
+        if (!Members.isMember(pod)) {
+            return "";
+        }
+        return quorum
+                ? " (if its volume has lost its data, have it copy that from the others: kubectl delete --wait=false pvc/%s pod/%s)"
+                        .formatted(new TenantNames(pod.namespace(), "").claim(pod.name()), pod.name())
+                : " (if its volume has lost its data, restore the tenant from a snapshot)";
     }
 }

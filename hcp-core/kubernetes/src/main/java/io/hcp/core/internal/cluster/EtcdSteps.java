@@ -18,10 +18,20 @@ record EtcdSteps(StepContext step) {
         return founding().start(members, step.planned().from().isEmpty(), step.desired(), this::withMembers);
     }
 
-    /** Ends the time in which members without data may found an etcd. */
+    /** Whether members without data may still found an etcd. Unlike the tenant's status, this survives a backup. */
+    boolean isFounding() {
+        return PodTopology.members(step.approved().spec()) > 0
+                && founding().isOpen(step.objects().etcd());
+    }
+
+    /** Ends the time in which members without data may found an etcd, and records their claims, so that a loss is recognised. */
     void endFounding() {
         if (PodTopology.members(step.approved().spec()) > 0) {
             founding().end(step.objects().etcd());
+            TenantResource resource = step.cache().resource();
+            if (resource.present().filter(own -> own.volumes().isEmpty()).isPresent()) {
+                resource.found(step.cache().claims());
+            }
         }
     }
 

@@ -72,6 +72,11 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
     String add(int wanted, IntFunction<EtcdObjects> drawn) {
         mendSingle(drawn.apply(1));
         Set<String> kept = kept();
+        if (kept.size() == 1) {
+            requireReady(
+                    kept.iterator().next().substring(cache.names().claim("").length()),
+                    "the others are added once it is");
+        }
         List<String> added = new ArrayList<>();
         for (int number = 0; number < wanted; number++) {
             String member = cache.names().member(number);
@@ -133,7 +138,9 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
         long deadline = time.nanoTime() + COPIED.toNanos();
         Duration patience = CREATION;
         while (!awaitReady(member, Time.min(patience, time.left(deadline)))) {
-            Optional<HcpException> refusal = refusal(member);
+            boolean late = patience.equals(LONGEST_PATIENCE);
+            Optional<HcpException> refusal = refusal(
+                    member, Optional.of(Finding.of(notReady(member, meanwhile))).filter(any -> late));
             if (time.left(deadline).isZero()) {
                 throw refusal.orElseGet(() -> notReady(member, meanwhile));
             }
@@ -154,12 +161,12 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
                                 cache.names().claim(member)));
     }
 
-    /** Tells the status, and returns, why the under cluster creates no pod for a member. */
-    private Optional<HcpException> refusal(String member) {
+    /** Tells the status, and returns, why the under cluster creates no pod for a member. Otherwise the status says what is given. */
+    private Optional<HcpException> refusal(String member, Optional<Finding> otherwise) {
         Optional<Finding> refusal = cluster.isBusy()
                 ? Optional.empty()
                 : set().flatMap(etcd -> new ObstacleSearch(cache, cluster).refusal(etcd, member));
-        cache.journal().note(facts -> facts.withWaiting(refusal));
+        cache.journal().note(facts -> facts.withWaiting(refusal.or(() -> otherwise)));
         return refusal.map(finding -> new HcpException(
                 ErrorKind.COMPONENT_FAILED,
                 "member " + member + " of etcd did not start: " + finding.problem(),
@@ -241,7 +248,7 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
 
     /** Makes a call about a member, again as long as what is in its way may pass. */
     private <T> T await(String member, Duration limit, Call<T> call) {
-        TenantEtcd etcd = new TenantEtcd(cache, cluster, time);
+        TenantEtcd etcd = new TenantEtcd(cache, cluster, time, lease);
         long deadline = time.nanoTime() + limit.toNanos();
         Duration patience = CREATION;
         long look = time.nanoTime() + patience.toNanos();
@@ -250,11 +257,11 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
                 return etcd.besides(member, call::make);
             } catch (HcpException e) {
                 boolean late = time.left(deadline).isZero();
-                if (!e.retryable()) {
+                if (!e.retryable() || !lease.isHeld()) {
                     throw e;
                 }
                 if (late || time.left(look).isZero()) {
-                    Optional<HcpException> refusal = refusal(member);
+                    Optional<HcpException> refusal = refusal(member, Optional.empty());
                     if (late) {
                         throw refusal.orElse(e);
                     }

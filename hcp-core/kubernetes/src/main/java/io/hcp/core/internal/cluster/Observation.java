@@ -17,6 +17,7 @@ import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
 import io.hcp.core.internal.cluster.plan.TenantContent;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.gateway.JournalEntry;
@@ -173,7 +174,8 @@ final class Observation {
                 TenantContent.WELL,
                 found.recordToDelete().flatMap(cache.stores().tenants()::toLeave),
                 false,
-                Map.of());
+                Map.of(),
+                Served.of(found.clusterAuthority()));
     }
 
     Found find() {
@@ -236,14 +238,23 @@ final class Observation {
         kinds.stream()
                 .flatMap(kind -> cluster.objects().list(kind, cache.labels()).stream())
                 .forEach(object -> live.put(object.id(), object));
-        boolean proven = own.filter(OwnObject::isBootstrapped).isPresent()
-                && Optional.ofNullable(live.get("StatefulSet " + cache.names().etcd()))
-                        .filter(Rollout::areMembersReady)
-                        .isPresent();
+        ClusterObject etcd = live.get("StatefulSet " + cache.names().etcd());
+        boolean proven = etcd != null
+                && own.filter(found -> isToRecordClaims(found, etcd)).isPresent();
         cache.resource().found(proven ? claims : List.of());
         cache.seen(Stream.concat(live.values().stream(), secrets.secrets().values().stream())
                 .toList());
         return new Found(own, secrets, claims, live);
+    }
+
+    /**
+     * New claims are recorded once all members are ready. If none are recorded, a quorum is enough: without a record, no member with a new
+     * claim would ever be replaced.
+     */
+    private static boolean isToRecordClaims(OwnObject own, ClusterObject etcd) {
+        return Rollout.areMembersReady(etcd)
+                ? own.isBootstrapped()
+                : own.volumes().isEmpty() && Rollout.hasQuorum(etcd);
     }
 
     /** What plans are made from, once it is known what is wanted. */
@@ -276,7 +287,8 @@ final class Observation {
                 content(found, wanted),
                 store,
                 KeyRollout.first(wanted, found.secrets()).isPresent(),
-                Map.of());
+                Map.of(),
+                Served.of(found.clusterAuthority()));
     }
 
     private TenantContent content(Found found, TenantControlPlane wanted) {

@@ -80,11 +80,15 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
         cache.journal().note(facts -> facts.withWaiting(Optional.of(LEAVING)));
         RevivedEtcd etcd = new RevivedEtcd(cache, cluster, time, lease);
         String recipient = tenant.spec().lifecycle().snapshotRecipient().orElseThrow();
-        String taken = new LastSnapshot(cluster, own.object(), recipient).await(lease, cache.labels(), () -> {
-            policy.run();
-            etcd.ensure(tenant);
-        });
-        cache.journal().note(facts -> facts.withWaiting(Optional.empty()));
+        String taken;
+        try {
+            taken = new LastSnapshot(cluster, own.object(), recipient).await(lease, cache.labels(), () -> {
+                policy.run();
+                etcd.ensure(tenant);
+            });
+        } finally { // or the status would show this instead of a failure and its remedy
+            cache.journal().note(facts -> facts.withWaiting(Optional.empty()));
+        }
         cache.resource().edit(lease, object -> OwnObject.withLastSnapshot(object, taken));
         return "TenantSnapshot " + taken;
     }

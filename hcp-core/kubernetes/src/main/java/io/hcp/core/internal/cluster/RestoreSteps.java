@@ -103,7 +103,7 @@ final class RestoreSteps {
         ClusterObject normal = desired.statefulSet().orElseThrow();
         ClusterObject seed = ObjectRenderer.drawn(objects.etcd().seed());
         if (cluster.objects().get(normal.kind(), normal.name()).isEmpty()) {
-            long first = restoration.unseenRevision(time.instant());
+            long first = restoration.unseenRevision(cluster.serverTime(time.instant()));
             applying.apply(seed);
             desired.datastore().stream()
                     .filter(object -> !object.equals(normal))
@@ -121,13 +121,17 @@ final class RestoreSteps {
 
     String restore() {
         TenantControlPlane tenant = approved.spec();
-        String evidence = new TenantEtcd(cache, cluster, time)
-                .keys(tenant, keys -> restoration.source().read(snapshot -> keys.replace(snapshot, time.instant())));
+        String evidence = new TenantEtcd(cache, cluster, time, lease)
+                .keys(
+                        tenant,
+                        keys -> restoration
+                                .source()
+                                .read(snapshot -> keys.replace(snapshot, cluster.serverTime(time.instant()))));
         cache.resource()
                 .edit(
                         lease,
                         object -> new OwnObject(object)
-                                .restored(time.instant())
+                                .restored(cluster.serverTime(time.instant()))
                                 .with("true", "metadata", "annotations", OwnObject.UNCHECKED_CREDENTIALS));
         return evidence;
     }

@@ -82,7 +82,7 @@ record RevivedEtcd(TenantCache cache, UnderCluster cluster, Time time, Lease lea
     private void awaitQuorum(ClusterObject set, TenantRecord tenant) {
         try {
             new Rollout(cache, cluster, time)
-                    .awaitWorkload(set, Optional.of(set), Rollout::hasQuorum, time.nanoTime() + LIMIT.toNanos());
+                    .awaitWorkload(set, Optional.of(set), RevivedEtcd::serves, time.nanoTime() + LIMIT.toNanos());
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.COMPONENT_FAILED || PodTopology.members(tenant.spec()) == 1) {
                 throw e;
@@ -94,6 +94,11 @@ record RevivedEtcd(TenantCache cache, UnderCluster cluster, Time time, Lease lea
                     e.remedy() + "; if volumes are missing, " + remedy(),
                     e);
         }
+    }
+
+    /** A member is ready only with a quorum. The pods are not counted: one may be of a member that was being added, and has no vote. */
+    private static boolean serves(ClusterObject set) {
+        return Members.isObserved(set) && set.number("status", "readyReplicas") > 0;
     }
 
     private String remedy() {

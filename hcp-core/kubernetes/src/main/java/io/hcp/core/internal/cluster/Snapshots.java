@@ -66,7 +66,7 @@ record Snapshots(TenantCache cache, UnderCluster cluster, Time time, RandomGener
     private SnapshotHead head(long revision, TenantRecord record) {
         return new SnapshotHead(
                 Ids.operation(random),
-                time.instant(),
+                cluster.serverTime(time.instant()),
                 revision,
                 StorePart.space(cache.stores(), record.spec()).prefix(),
                 record.withSpec(EgressChoice.forSnapshot(new NamespaceIds(cluster).forSnapshot(record.spec())))

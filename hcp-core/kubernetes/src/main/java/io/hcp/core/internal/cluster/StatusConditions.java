@@ -56,8 +56,11 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
                 .map(known -> condition(known.valid()))
                 .or(() -> stored(Condition.CERTIFICATES_VALID).map(this::again))
                 .ifPresent(all::add);
-        List<String> types = new ArrayList<>(
-                List.of(Condition.WITHIN_QUOTA, Condition.DATASTORE_HAS_SPACE, Condition.API_REACHABLE));
+        List<String> types = new ArrayList<>(List.of(
+                Condition.WITHIN_QUOTA,
+                Condition.DATASTORE_HAS_SPACE,
+                Condition.DATASTORE_MEMBERS_READY,
+                Condition.API_REACHABLE));
         if (stalled || !object.objects("spec", "addons", "manifests").isEmpty()) {
             types.add(Condition.MANIFESTS_APPLIED);
         }

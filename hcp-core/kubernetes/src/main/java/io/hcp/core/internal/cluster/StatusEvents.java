@@ -29,6 +29,7 @@ final class StatusEvents {
             Condition.CERTIFICATES_VALID,
             Condition.WITHIN_QUOTA,
             Condition.DATASTORE_HAS_SPACE,
+            Condition.DATASTORE_MEMBERS_READY,
             Condition.API_REACHABLE,
             Condition.MANIFESTS_APPLIED);
 

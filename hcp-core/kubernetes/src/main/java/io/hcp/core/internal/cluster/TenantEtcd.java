@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.KeySpace;
 import io.hcp.core.internal.snapshot.TenantKeys;
@@ -27,12 +28,22 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Connects to where a tenant's API servers store: to its own etcd through one of its pods, to a shared datastore directly. */
-record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time) {
+record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time, ClusterDataStores stores) {
     private static final String USER = "hcp-maintainer";
     private static final Duration VISIT = Duration.ofHours(1);
 
     /** To forget the revisions of many keys takes etcd seconds for each 100,000. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    /** For requests that delete nothing. */
+    TenantEtcd(TenantCache cache, UnderCluster cluster, Time time) {
+        this(cache, cluster, time, cache.stores());
+    }
+
+    /** For requests that are only allowed with the tenant's lease. */
+    TenantEtcd(TenantCache cache, UnderCluster cluster, Time time, Lease lease) {
+        this(cache, cluster, time, cache.stores().holding(lease));
+    }
 
     /** What to do while there is a connection to members. */
     interface EtcdAction<T> {
@@ -45,7 +56,7 @@ record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time) {
     }
 
     <T, E extends Exception> T keys(TenantControlPlane tenant, StorePart.Work<T, E> work) throws E {
-        Optional<StorePart> part = StorePart.of(cache.stores(), tenant);
+        Optional<StorePart> part = StorePart.of(stores, tenant);
         return part.isPresent()
                 ? part.get().keys(work)
                 : with(etcd -> work.with(new TenantKeys(etcd.keys(), KeySpace.OWN)));
@@ -63,10 +74,9 @@ record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time) {
                 .findFirst()
                 .orElseThrow(this::silent);
         try (Pods.PodPort way = cluster.pods().open(member.name(), PodTopology.PORTS.etcdClient());
-                EtcdClient etcd = cache.stores()
-                        .connect(address(List.of(way.url()))
-                                .withServerName(PodTopology.host(cache.names().etcd(), member.name()))
-                                .withLimit(LIMIT))) {
+                EtcdClient etcd = stores.connect(address(List.of(way.url()))
+                        .withServerName(PodTopology.host(cache.names().etcd(), member.name()))
+                        .withLimit(LIMIT))) {
             return work.with(etcd);
         }
     }
@@ -89,7 +99,7 @@ record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time) {
         try {
             members.forEach(member -> ways.add(cluster.pods().open(member.name(), PodTopology.PORTS.etcdClient())));
             List<URI> endpoints = ways.stream().map(Pods.PodPort::url).toList();
-            try (EtcdClient etcd = cache.stores().connect(limit.apply(address(endpoints)))) {
+            try (EtcdClient etcd = stores.connect(limit.apply(address(endpoints)))) {
                 return care.with(etcd, endpoints);
             }
         } finally {

@@ -139,7 +139,7 @@ public final class CredentialReconciler implements Watcher, AutoCloseable {
     }
 
     private Instant now() {
-        return time.instant().minus(cluster.clockAhead());
+        return cluster.serverTime(time.instant());
     }
 
     private Situation situation(CredentialRequest request) {

@@ -6,6 +6,7 @@ import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.Preemption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -108,6 +109,18 @@ public interface UnderCluster extends AutoCloseable {
      *     anything
      */
     Duration clockAhead();
+
+    /**
+     * Converts a time of this process to the API server's clock, for times that other processes compare with theirs. A difference that
+     * the whole seconds of the API server's answers can explain is ignored.
+     *
+     * @param own by the clock of this process
+     * @return by the clock of the API server
+     */
+    default Instant serverTime(Instant own) {
+        Duration ahead = clockAhead();
+        return ahead.abs().toSeconds() < 2 ? own : own.minus(ahead);
+    }
 
     /** {@return true while requests of this process wait for each other: what nobody has to know now can be told later} */
     boolean isBusy();

@@ -11,6 +11,7 @@ import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.plan.Obstacles;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
@@ -162,7 +163,9 @@ record ClusterObstacles(TenantControlPlane wanted, ObservedClusterTenant observe
     }
 
     private Optional<Obstacle> datastore() {
-        boolean expected = observed.bootstrapped() || observed.retained().isPresent();
+        boolean expected = observed.bootstrapped()
+                || observed.served() == Served.YES
+                || (observed.retained().isPresent() && observed.served() == Served.UNKNOWN);
         if (wanted.dataStore().name().isPresent()) {
             // A backup brings the object back without its status.
             boolean served = expected

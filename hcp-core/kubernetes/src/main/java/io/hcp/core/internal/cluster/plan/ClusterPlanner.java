@@ -196,8 +196,11 @@ public final class ClusterPlanner {
                     ClusterTask.RECOVER_DATASTORE,
                     "from " + observed.volumes().survivor().get() + ", as somebody has chosen",
                     prepared);
-        } else if (members.isEmpty()) {
-            steps.add(ClusterTask.START_DATASTORE, "it is not there", prepared);
+        } else if (members.isEmpty() || members.get().isScaledDown(observed.volumes())) {
+            steps.add(
+                    ClusterTask.START_DATASTORE,
+                    members.isEmpty() ? "it is not there" : "it was scaled down",
+                    prepared);
             if (!observed.volumes().isEmpty() && PodTopology.members(wanted) > 1) {
                 steps.add(ClusterTask.ADD_MEMBERS, "those without data copy it from the others");
             }

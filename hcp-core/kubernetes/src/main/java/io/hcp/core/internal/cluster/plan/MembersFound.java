@@ -22,6 +22,11 @@ record MembersFound(ClusterObject set) {
         return set.number("spec", "replicas");
     }
 
+    /** Whether somebody has stopped members that have data. They are still members, so the others may have no quorum to add any. */
+    boolean isScaledDown(VolumeClaims volumes) {
+        return volumes.kept().stream().anyMatch(claim -> VolumeClaims.ordinal(claim) >= number(set));
+    }
+
     /** Also if all are there, but nobody has seen to it that the last one got its vote. */
     boolean areFewerThan(ClusterObject drawn) {
         return number(set) < number(drawn) || isJoining();

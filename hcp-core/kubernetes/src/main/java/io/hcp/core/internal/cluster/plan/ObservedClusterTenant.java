@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.plan;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.plan.ObservedTenant;
 import io.hcp.core.internal.plan.PlanDigest;
 import io.hcp.core.internal.plan.StoreState;
@@ -34,6 +35,7 @@ import java.util.TreeSet;
  * @param store its part of the datastore that it shares; empty if it has an etcd of its own, or if that does not count
  * @param sharesKey true if replicas write without the encryption key that is wanted, and some may not be able to read with it
  * @param admitted the paths in which desired objects differ from live ones after admission; others are compared as they are
+ * @param served what is recorded of that beside the status
  */
 public record ObservedClusterTenant(
         Optional<TenantRecord> record,
@@ -53,7 +55,8 @@ public record ObservedClusterTenant(
         TenantContent inside,
         Optional<StoreState> store,
         boolean sharesKey,
-        Map<ClusterObject, List<String>> admitted)
+        Map<ClusterObject, List<String>> admitted,
+        Served served)
         implements ObservedTenant {
     /** How many of the authorities' Secrets are there. */
     public enum Authorities {
@@ -98,7 +101,8 @@ public record ObservedClusterTenant(
                 TenantContent.WELL,
                 Optional.empty(),
                 false,
-                Map.of());
+                Map.of(),
+                Served.UNKNOWN);
     }
 
     /** Copies the collections. */
@@ -137,7 +141,8 @@ public record ObservedClusterTenant(
                 inside,
                 store,
                 sharesKey,
-                paths);
+                paths,
+                served);
     }
 
     /** Whether somebody may miss the tenant's API; its volumes tell so if its status is lost. */

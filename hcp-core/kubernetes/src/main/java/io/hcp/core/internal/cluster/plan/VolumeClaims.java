@@ -76,7 +76,8 @@ public record VolumeClaims(
                         .formatted(tenant, String.join(", ", claims)),
                 "take a snapshot of the tenant and restore the tenant from it, which gives it new volumes. Until then leave these"
                         + " members alone, since nobody can take the deletion back, and set reclaim policy Retain on their"
-                        + " PersistentVolumes, which then keep the data even if a member ends");
+                        + " PersistentVolumes, which then keep the data even if a member ends. If the tenant is being deleted already, set"
+                        + " spec.lifecycle.deletionPolicy to Snapshot, with a snapshotRecipient");
     }
 
     /**
@@ -134,9 +135,10 @@ public record VolumeClaims(
                 .toList();
     }
 
-    /** Whether so many were made anew, or are gone, that the members which have their data cannot agree on anything. */
+    /** Whether so many were made anew, or are gone, that the members which have their data cannot agree on anything. Beside the
+     * only recorded claim, others are of members that were being added. */
     boolean lackQuorum() {
-        return members() > 1 && lackQuorum(members());
+        return members() > 1 && noted.size() != 1 && lackQuorum(members());
     }
 
     /**
@@ -160,10 +162,11 @@ public record VolumeClaims(
      * @return 0 if there are no claims
      */
     public int members() {
-        return uids.keySet().stream()
-                .mapToInt(name -> Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)) + 1)
-                .max()
-                .orElse(0);
+        return uids.keySet().stream().mapToInt(name -> ordinal(name) + 1).max().orElse(0);
+    }
+
+    static int ordinal(String claim) {
+        return Integer.parseInt(claim.substring(claim.lastIndexOf('-') + 1));
     }
 
     List<String> names() {

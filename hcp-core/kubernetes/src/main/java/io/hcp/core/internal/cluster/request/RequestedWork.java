@@ -121,7 +121,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
                 .filter(snapshot -> request.isUntouched())
                 .filter(snapshot -> snapshot.isMissed(
                         cluster.objects().list(Kind.SNAPSHOT, Map.of(Schedule.LABEL, snapshot.schedule())),
-                        time.instant()))
+                        cluster.serverTime(time.instant())))
                 .isPresent();
         if (missed || LastSnapshot.isOfAnother(object, tenant(request))) {
             throw new HcpException(
@@ -165,7 +165,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
                 restoreSnapshot(request, begun);
             }
         }
-        String end = time.instant().toString();
+        String end = cluster.serverTime(time.instant()).toString();
         noteDone(request, end);
         return Map.of("endedAt", end);
     }
@@ -228,7 +228,9 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
         begun.accept(work);
         boolean asked = false;
         try {
-            asked = note(request, found -> found.begun(work.report().begun()));
+            asked = note(
+                    request,
+                    found -> found.begun(cluster.serverTime(work.report().begun())));
         } finally {
             if (!asked) {
                 work.cancel();

@@ -90,7 +90,7 @@ public final class Requests implements Watcher, AutoCloseable {
         this.calls = calls;
         this.secrets = secrets;
         this.workers = workers;
-        this.schedules = new Schedules(time.instant());
+        this.schedules = new Schedules(cluster.serverTime(time.instant()));
     }
 
     /**
@@ -137,7 +137,7 @@ public final class Requests implements Watcher, AutoCloseable {
             return;
         }
         cluster.later(LOOK, this::look); // first, so that nothing that goes wrong below is the end of it
-        Instant now = time.instant();
+        Instant now = cluster.serverTime(time.instant());
         schedules
                 .outdated(now)
                 .forEach(snapshot -> take(
@@ -166,9 +166,11 @@ public final class Requests implements Watcher, AutoCloseable {
 
     /** What nobody waits for. If it fails, since a right is missing for example, all of its kind is left alone for a while. */
     private void tell(String kind, ClusterObject object, Consumer<Lease> work) {
-        if (isNext(kind, time.instant())) {
+        if (isNext(kind, cluster.serverTime(time.instant()))) {
             take(object.id(), () -> {
-                tried.put(kind, new RetryState(1, time.instant().plus(TELL)));
+                tried.put(
+                        kind,
+                        new RetryState(1, cluster.serverTime(time.instant()).plus(TELL)));
                 with(object, lease -> {
                     work.accept(lease);
                     tried.remove(kind);
@@ -216,7 +218,7 @@ public final class Requests implements Watcher, AutoCloseable {
 
     private void carryOut(Request request, Lease lease) {
         String id = request.object().id();
-        Instant now = time.instant();
+        Instant now = cluster.serverTime(time.instant());
         RetryState attempt = Optional.ofNullable(tried.get(id))
                 .map(before -> before.again(now))
                 .orElseGet(() -> RetryState.first(now));

@@ -1,0 +1,40 @@
+package io.hcp.core.internal.datastore;
+
+import io.hcp.api.etcd.EtcdAuth;
+import io.hcp.api.etcd.EtcdCluster;
+import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.spi.TenantLease;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes clients of datastores check a lease before each request. Datastores know nothing of leases: a process that was suspended in a
+ * restore or a deletion would otherwise go on with it, over the data of a tenant that serves again.
+ */
+record LeasedClients(TenantLease lease) {
+    /** The parts of a client that send its requests. */
+    private static final Set<Class<?>> PARTS = Set.of(EtcdKeys.class, EtcdAuth.class, EtcdCluster.class);
+
+    <T> T guard(Class<T> type, Object client) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> call(client, method, arguments)));
+    }
+
+    private @Nullable Object call(Object client, Method method, Object @Nullable [] arguments) throws Throwable {
+        if (method.getDeclaringClass() != Object.class && !method.getName().equals("close")) {
+            lease.requireHeld();
+        }
+        try {
+            Object result = method.invoke(client, arguments);
+            return PARTS.contains(method.getReturnType()) ? guard(method.getReturnType(), result) : result;
+        } catch (InvocationTargetException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+}

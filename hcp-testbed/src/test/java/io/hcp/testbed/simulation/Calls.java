@@ -1,0 +1,110 @@
+package io.hcp.testbed.simulation;
+
+import static io.hcp.testbed.simulation.Platform.NAME;
+
+import io.hcp.api.ControlPlane;
+import io.hcp.api.Operation;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotFile;
+import io.hcp.testbed.fake.ServingCertificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** The calls of the Java API. Each method starts one in a process, and returns its details. */
+record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
+    private static final Pattern CLIENT = Pattern.compile("client-certificate-data: \"(.*)\"");
+    private static final Map<String, Function<HostedControlPlanes, Object>> QUERIES = new TreeMap<>(Map.of(
+            "plan", hcp -> hcp.plan(NAME),
+            "planMaintenance", hcp -> hcp.planMaintenance(NAME),
+            "list", HostedControlPlanes::list,
+            "dataStores", HostedControlPlanes::dataStores,
+            "certificateExpiries", HostedControlPlanes::certificateExpiries,
+            "certificates", hcp -> hcp.get(NAME).map(ControlPlane::certificates),
+            "lastOperation", hcp -> hcp.get(NAME).map(ControlPlane::lastOperation)));
+
+    private static String call(SimulatedProcess process, Consumer<HostedControlPlanes> call) {
+        process.call(call);
+        return "";
+    }
+
+    String apply(SimulatedProcess process, Random choice) {
+        String change = platform.change(choice);
+        TenantControlPlane tenant = platform.tenant();
+        return call(process, choice.nextBoolean() ? hcp -> hcp.apply(tenant) : hcp -> hcp.apply(hcp.plan(tenant)))
+                + change;
+    }
+
+    String create(SimulatedProcess process) {
+        TenantControlPlane tenant = platform.tenant();
+        return call(process, hcp -> hcp.create(tenant));
+    }
+
+    String reconcile(SimulatedProcess process) {
+        return call(process, hcp -> hcp.reconcile(NAME));
+    }
+
+    String cancel(SimulatedProcess process) {
+        return call(
+                process, hcp -> hcp.get(NAME).flatMap(ControlPlane::operation).ifPresent(Operation::cancel));
+    }
+
+    String delete(SimulatedProcess process) {
+        return call(process, hcp -> hcp.delete(NAME));
+    }
+
+    String deleteByPlan(SimulatedProcess process) {
+        return call(process, hcp -> hcp.delete(hcp.planDelete(NAME)));
+    }
+
+    String snapshot(SimulatedProcess process) {
+        return call(
+                process,
+                hcp -> hcp.get(NAME)
+                        .ifPresent(tenant -> snapshots.directory().take(tenant, SnapshotFiles.KEY.recipient())));
+    }
+
+    String restore(SimulatedProcess process, Random choice) {
+        return History.any(snapshots.all(), choice)
+                .map(snapshot -> restore(process, snapshot))
+                .orElse(Actions.NOTHING);
+    }
+
+    String restore(SimulatedProcess process, SnapshotFiles.Content snapshot) {
+        model.restoreRequested();
+        return call(process, hcp -> hcp.restore(NAME, SnapshotFile.of(snapshot.file(), SnapshotFiles.KEY.identity())))
+                + "of " + snapshot.head().takenAt();
+    }
+
+    String read(SimulatedProcess process) {
+        return call(
+                process,
+                hcp -> hcp.get(NAME).ifPresent(tenant -> {
+                    var unused = tenant.status();
+                    CLIENT.matcher(tenant.kubeconfig(k -> k.user("jane")))
+                            .results()
+                            .forEach(found -> model.requireValid(ServingCertificate.parse(found.group(1))));
+                    tenant.revokeJoinToken(tenant.joinToken(Duration.ofHours(1)).id());
+                }));
+    }
+
+    String inspect(SimulatedProcess process, Random choice) {
+        var query = History.oneOf(List.copyOf(QUERIES.entrySet()), choice);
+        return call(process, hcp -> {
+                    Object unused = query.getValue().apply(hcp);
+                })
+                + query.getKey();
+    }
+
+    String changeDataStore(SimulatedProcess process, Random choice) {
+        return choice.nextBoolean()
+                ? call(process, hcp -> hcp.apply(platform.store(Platform.STORE))) + "apply"
+                : call(process, hcp -> hcp.deleteDataStore(Platform.STORE)) + "delete";
+    }
+}

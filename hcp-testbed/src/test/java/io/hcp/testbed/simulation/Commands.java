@@ -1,0 +1,224 @@
+package io.hcp.testbed.simulation;
+
+import static io.hcp.testbed.simulation.Actions.NOTHING;
+import static io.hcp.testbed.simulation.Platform.NAME;
+
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.testbed.fake.UnderWorld;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+
+/** What kubectl, GitOps and backup tools do in the under cluster. Each method returns its details. */
+final class Commands {
+    static final List<Kind> REQUESTS =
+            List.of(Kind.SNAPSHOT, Kind.OPERATION, Kind.SNAPSHOT_SCHEDULE, Kind.KUBECONFIG, Kind.JOIN_TOKEN);
+
+    private static final String COPY = "drill";
+    private static final List<Kind> OWNED = List.of(
+            Kind.SECRET,
+            Kind.SERVICE,
+            Kind.SERVICE_ACCOUNT,
+            Kind.DISRUPTION_BUDGET,
+            Kind.STATEFUL_SET,
+            Kind.DEPLOYMENT,
+            Kind.POD);
+
+    private final UnderWorld world;
+    private final Administrator administrator;
+    private final Platform platform;
+    private final Model model;
+    private final Map<String, ClusterObject> deletedKeys = new TreeMap<>();
+    private int requests;
+
+    Commands(UnderWorld world, Platform platform, Model model) {
+        this.world = world;
+        this.administrator = new Administrator(world);
+        this.platform = platform;
+        this.model = model;
+        byte[] identity = SnapshotFiles.KEY.identity().getBytes(StandardCharsets.UTF_8);
+        world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "key")
+                .with(Base64.getEncoder().encodeToString(identity), "data", "identity"));
+    }
+
+    /** The backup of authorities and keys that were deleted. */
+    Collection<ClusterObject> deletedKeys() {
+        return deletedKeys.values();
+    }
+
+    /** GitOps applies what Git has and prunes the rest. */
+    void sync() {
+        administrator.apply(platform.store(Platform.STORE));
+        if (model.tenant().filter(ClusterObject::isDeleting).isEmpty()) {
+            administrator.apply(platform.tenant());
+        }
+        world.destroy(Kind.TENANT + " " + COPY, DeletionPropagation.FOREGROUND);
+    }
+
+    String apply(Random choice) {
+        String change = platform.change(choice);
+        administrator.apply(platform.tenant());
+        return change;
+    }
+
+    String applyInvalid() {
+        administrator.apply(platform.tenant().withKubernetes(k -> k.putFeatureGate("NoSuchGate", true)));
+        return "";
+    }
+
+    String deleteTenant(Random choice) {
+        return delete(model.tenant(), choice);
+    }
+
+    String deleteObject(Random choice) {
+        return delete(ofTenant(History.oneOf(OWNED, choice), choice), choice);
+    }
+
+    /** The claim stays until its pod ends. */
+    String deleteClaim(Random choice) {
+        Optional<ClusterObject> claim = ofTenant(Kind.VOLUME_CLAIM, choice);
+        claim.ifPresent(any -> model.claimDeleted());
+        return delete(claim, choice);
+    }
+
+    String deleteRequest(Random choice) {
+        return delete(History.any(all(REQUESTS), choice), choice);
+    }
+
+    String deleteDataStore(Random choice) {
+        return delete(History.any(all(List.of(Kind.DATA_STORE)), choice), choice);
+    }
+
+    private String delete(Optional<ClusterObject> found, Random choice) {
+        if (found.isEmpty()) {
+            return NOTHING;
+        }
+        ClusterObject object = found.get();
+        DeletionPropagation mode = History.oneOf(List.of(DeletionPropagation.values()), choice);
+        if (isIrreplaceable(object)) {
+            deletedKeys.put(object.id(), object);
+        }
+        world.destroy(object.id(), mode);
+        return object.id() + " " + mode;
+    }
+
+    private static boolean isIrreplaceable(ClusterObject object) {
+        return object.label(ObjectMetadata.COMPONENT_LABEL)
+                .filter(ObjectMetadata::isIrreplaceable)
+                .isPresent();
+    }
+
+    /** Scales a workload to zero, or empties a Secret that the API server lets people edit. */
+    String editObject(Random choice) {
+        Kind kind = History.oneOf(List.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.SECRET), choice);
+        return ofTenant(kind, choice)
+                .filter(object -> !isIrreplaceable(object))
+                .map(object -> {
+                    administrator.update(
+                            kind.equals(Kind.SECRET) ? object.with(null, "data") : object.with(0L, "spec", "replicas"));
+                    return object.id();
+                })
+                .orElse(NOTHING);
+    }
+
+    /** Copies the neighbour's description, with its id, for a drill; or deletes that copy. */
+    String copyNeighbour(Random choice) {
+        ClusterObject copy = world.objects().get(Kind.TENANT + " " + COPY);
+        if (copy != null) {
+            return delete(Optional.of(copy), choice);
+        }
+        String store = History.oneOf(List.of(Platform.STORE, Platform.NEIGHBOUR_STORE), choice);
+        administrator.apply(platform.neighbour().withName(COPY).withDataStore(d -> d.name(store)));
+        return "in " + store;
+    }
+
+    String requestSnapshot() {
+        return request(Kind.SNAPSHOT, Map.of("recipient", SnapshotFiles.KEY.recipient()));
+    }
+
+    String schedule() {
+        administrator.create(
+                Kind.SNAPSHOT_SCHEDULE,
+                "often",
+                Map.of(
+                        "recipient",
+                        SnapshotFiles.KEY.recipient(),
+                        "interval",
+                        "10m",
+                        "keep",
+                        1L,
+                        "tenants",
+                        List.of(NAME)));
+        return "";
+    }
+
+    String requestRestore(Random choice) {
+        return History.any(administrator.all(Kind.SNAPSHOT), choice)
+                .map(snapshot -> {
+                    model.restoreRequested();
+                    return request(
+                            Kind.OPERATION,
+                            Map.of(
+                                    "restore",
+                                    Map.of("snapshot", snapshot.name(), "identity", Map.of("secretName", "key"))));
+                })
+                .orElse(NOTHING);
+    }
+
+    String requestCredential(Random choice) {
+        return choice.nextBoolean()
+                ? request(Kind.KUBECONFIG, Map.of("validFor", "15m", "clusterRole", "view"))
+                : request(Kind.JOIN_TOKEN, Map.of("validFor", "15m"));
+    }
+
+    private String request(Kind kind, Map<String, Object> fields) {
+        Map<String, Object> spec = new TreeMap<>(fields);
+        spec.put("tenant", NAME);
+        String name = "request-" + ++requests;
+        administrator.create(kind, name, spec);
+        return kind + " " + name;
+    }
+
+    String fromBackup(List<Kind> kinds, Random choice) {
+        boolean withStatus = choice.nextBoolean();
+        List<ClusterObject> objects =
+                all(kinds).stream().filter(object -> !object.isDeleting()).toList();
+        objects.forEach(object -> administrator.replaceFromBackup(object, withStatus));
+        return objects.isEmpty() ? NOTHING : withStatus ? "with status" : "without status";
+    }
+
+    String loseVolume(Random choice) {
+        return ofTenant(Kind.VOLUME_CLAIM, choice)
+                .map(claim -> {
+                    administrator.deleteWithPod(claim.name());
+                    model.volumeLost();
+                    return claim.name();
+                })
+                .orElse(NOTHING);
+    }
+
+    /** Without the neighbour, its copy and their datastores. */
+    private List<ClusterObject> all(List<Kind> kinds) {
+        return kinds.stream()
+                .flatMap(kind -> administrator.all(kind).stream())
+                .filter(object -> REQUESTS.contains(object.kind())
+                        || List.of(NAME, Platform.STORE).contains(object.name()))
+                .toList();
+    }
+
+    private Optional<ClusterObject> ofTenant(Kind kind, Random choice) {
+        return History.any(
+                administrator.all(kind).stream()
+                        .filter(object -> object.name().contains(NAME))
+                        .toList(),
+                choice);
+    }
+}

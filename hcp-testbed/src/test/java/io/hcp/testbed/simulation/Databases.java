@@ -1,0 +1,161 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.EtcdAddress;
+import io.hcp.api.etcd.EtcdIdentity;
+import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.etcd.KeyRange;
+import io.hcp.api.etcd.KeyValue;
+import io.hcp.api.etcd.Octets;
+import io.hcp.api.postgresql.PostgresqlAddress;
+import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlConnector;
+import io.hcp.testbed.fake.FakeEtcd;
+import io.hcp.testbed.fake.VirtualTime;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A PostgreSQL server in memory. As with kine, each database behaves like an etcd. */
+final class Databases implements PostgresqlConnector {
+    private static final KeyValue FIRST_OBJECT =
+            new KeyValue(Octets.utf8("/registry/namespaces/default"), Octets.utf8("{}"), 0);
+
+    private final VirtualTime time;
+    private final Map<String, FakeEtcd> databases = new HashMap<>();
+    private final Map<String, String> owners = new HashMap<>();
+    private final Set<String> admitted = new HashSet<>();
+
+    Databases(VirtualTime time) {
+        this.time = time;
+    }
+
+    /** Returns the database for a running API server, which creates its first object; empty if it cannot log in. */
+    Optional<FakeEtcd> serve(String tenantId) {
+        Optional<FakeEtcd> database =
+                Optional.ofNullable(databases.get(tenantId)).filter(any -> admitted.contains(tenantId));
+        database.filter(found ->
+                        found.entries(KeyRange.only(FIRST_OBJECT.key())).isEmpty())
+                .ifPresent(empty -> empty.store(FIRST_OBJECT));
+        return database;
+    }
+
+    @Override
+    public PostgresqlClient connect(PostgresqlAddress address) {
+        return new Client(address);
+    }
+
+    private final class Client implements PostgresqlClient {
+        private final PostgresqlAddress address;
+
+        Client(PostgresqlAddress address) {
+            this.address = address;
+        }
+
+        private FakeEtcd entered() {
+            FakeEtcd database = databases.get(address.database());
+            if (database == null || !admitted.contains(address.database())) {
+                throw new HcpException(
+                        ErrorKind.BLOCKED, "role " + address.database() + " is not permitted to log in", "let it in");
+            }
+            return database;
+        }
+
+        @Override
+        public Server server() {
+            return new Server(18, true, List.of());
+        }
+
+        @Override
+        public Part look(String tenantId) {
+            FakeEtcd database = databases.get(tenantId);
+            return new Part(
+                    admitted.contains(tenantId),
+                    database != null && !database.entries(KeyRange.all()).isEmpty());
+        }
+
+        @Override
+        public void admit(String tenantId) {
+            databases.computeIfAbsent(tenantId, id -> new FakeEtcd(time, 1, Optional.empty()));
+            admitted.add(tenantId);
+        }
+
+        @Override
+        public boolean notesOwners() {
+            return true;
+        }
+
+        @Override
+        public Optional<String> owner(String tenantId) {
+            return Optional.ofNullable(owners.get(tenantId));
+        }
+
+        @Override
+        public void noteOwner(String tenantId, String owner) {
+            if (databases.containsKey(tenantId)) {
+                owners.put(tenantId, owner);
+            }
+        }
+
+        @Override
+        public void exclude(String tenantId) {
+            admitted.remove(tenantId);
+        }
+
+        @Override
+        public void remove(String tenantId) {
+            admitted.remove(tenantId);
+            databases.remove(tenantId);
+            owners.remove(tenantId);
+        }
+
+        @Override
+        public EtcdKeys keys() {
+            FakeEtcd database = entered();
+            EtcdIdentity identity = new EtcdIdentity(address.certificate(), address.key());
+            return database.connector()
+                    .connect(EtcdAddress.of(database.endpoints(), address.trustBundle(), identity))
+                    .keys();
+        }
+
+        @Override
+        public void raise(long revision) {
+            entered()
+                    .laterBy(Math.max(
+                            0,
+                            revision
+                                    - keys().read(KeyRange.all(), EtcdKeys.LATEST, 1)
+                                            .revision()));
+        }
+
+        @Override
+        public String endLogFile() {
+            throw noArchive();
+        }
+
+        @Override
+        public boolean isArchived(String logFile) {
+            throw noArchive();
+        }
+
+        private HcpException noArchive() {
+            return new HcpException(ErrorKind.UNSUPPORTED, "this server has no archive", "take snapshots");
+        }
+
+        @Override
+        public SortedMap<String, Long> sizes() {
+            SortedMap<String, Long> sizes = new TreeMap<>();
+            databases.keySet().forEach(tenantId -> sizes.put(tenantId, 8_000_000L));
+            return sizes;
+        }
+
+        @Override
+        public void close() {}
+    }
+}
