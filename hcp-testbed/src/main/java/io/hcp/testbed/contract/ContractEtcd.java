@@ -20,7 +20,7 @@ import java.util.List;
  * @param authority signs its certificates and those of its clients
  */
 public record ContractEtcd(EtcdConnector connector, List<URI> endpoints, CertificateAuthority authority) {
-    private static final Duration VALIDITY = Duration.ofHours(1);
+    private static final Duration VALIDITY = Duration.ofDays(1);
 
     /** {@return a new authority} */
     public static CertificateAuthority newAuthority() {

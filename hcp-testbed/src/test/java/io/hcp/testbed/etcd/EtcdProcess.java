@@ -60,7 +60,7 @@ public final class EtcdProcess implements AutoCloseable {
         try {
             directory = Files.createTempDirectory("hcp-etcd-");
             Credential server = authority.issue(
-                    CertificateTemplate.server(name, Duration.ofHours(1))
+                    CertificateTemplate.server(name, Duration.ofDays(1))
                             .withUsage(CertificateUsage.CLIENT_AUTH)
                             .withIpAddresses(LOCALHOST, host),
                     Clock.systemUTC());
@@ -88,9 +88,12 @@ public final class EtcdProcess implements AutoCloseable {
 
     /** Starts all members, with the data that they find, and waits until each answers. */
     public static void startAll(List<EtcdProcess> members, String... flags) {
-        String cluster = members.stream().map(EtcdProcess::asMember).collect(Collectors.joining(","));
-        members.forEach(member -> member.start(cluster, flags));
+        members.forEach(member -> member.start(cluster(members), flags));
         members.forEach(EtcdProcess::awaitAnswer);
+    }
+
+    private static String cluster(List<EtcdProcess> members) {
+        return members.stream().map(EtcdProcess::asMember).collect(Collectors.joining(","));
     }
 
     private Path file(String name) {
@@ -238,6 +241,13 @@ public final class EtcdProcess implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Kills the process, starts it again as one of these members, and waits until it knows a leader. */
+    public void restart(List<EtcdProcess> members, String... flags) {
+        kill();
+        start(cluster(members), flags);
+        awaitAnswer();
     }
 
     /** Kills the process, and loses its data. */

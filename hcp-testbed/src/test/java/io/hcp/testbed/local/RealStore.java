@@ -122,6 +122,12 @@ public final class RealStore implements AutoCloseable {
                 .build();
     }
 
+    /** Kills a member and starts it again; returns its name. */
+    public String crash(int member) {
+        members.get(member).restart(members, flags);
+        return members.get(member).name();
+    }
+
     /** Ends all members, whose data are lost, too. */
     void lose() {
         members.forEach(EtcdProcess::lose);

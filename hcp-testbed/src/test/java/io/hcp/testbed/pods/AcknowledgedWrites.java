@@ -2,7 +2,9 @@ package io.hcp.testbed.pods;
 
 import io.fabric8.kubernetes.api.model.ConfigMapList;
 import io.fabric8.kubernetes.client.utils.Serialization;
+import io.hcp.api.ControlPlane;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
@@ -13,12 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-/** Creates five ConfigMaps a second in a tenant, and knows which of them it was told to be stored. */
-final class AcknowledgedWrites implements AutoCloseable {
+/** Creates ConfigMaps in a tenant at a steady rate, and knows which of them it was told to be stored. */
+public final class AcknowledgedWrites implements AutoCloseable {
     private static final String COLLECTION = "/api/v1/namespaces/default/configmaps";
     private static final String LABEL = "proof=acknowledged";
     private static final int CLIENTS = 60;
-    private static final long PERIOD_MILLIS = 200;
 
     private final TenantAccess access;
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
@@ -26,10 +27,19 @@ final class AcknowledgedWrites implements AutoCloseable {
     private final Set<String> acknowledged = new ConcurrentSkipListSet<>();
     private final AtomicInteger begun = new AtomicInteger();
 
+    public AcknowledgedWrites(ControlPlane tenant, Duration period) {
+        this(TenantAccess.of(tenant), period);
+    }
+
+    /** Five a second. */
     AcknowledgedWrites(TenantAccess access) {
+        this(access, Duration.ofMillis(200));
+    }
+
+    private AcknowledgedWrites(TenantAccess access, Duration period) {
         this.access = access;
-        var unused =
-                clock.scheduleAtFixedRate(() -> clients.execute(this::write), 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = clock.scheduleAtFixedRate(
+                () -> clients.execute(this::write), 0, period.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void write() {
@@ -46,12 +56,12 @@ final class AcknowledgedWrites implements AutoCloseable {
     }
 
     /** How many were acknowledged. */
-    int count() {
+    public int count() {
         return acknowledged.size();
     }
 
     /** Returns those that were acknowledged and are not there. */
-    Set<String> lost() throws IOException {
+    public Set<String> lost() throws IOException {
         Set<String> expected = new TreeSet<>(acknowledged);
         ConfigMapList list =
                 Serialization.unmarshal(access.get(COLLECTION + "?labelSelector=" + LABEL), ConfigMapList.class);

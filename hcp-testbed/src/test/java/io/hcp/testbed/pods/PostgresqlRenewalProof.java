@@ -18,11 +18,11 @@ import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 import io.hcp.pki.RenewalPolicy;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.cluster.NamespaceSecrets;
+import io.hcp.testbed.postgresql.PostgresImage;
 import io.hcp.testbed.postgresql.PostgresServer;
 import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
 import io.hcp.testbed.under.UnderClusterExtension;
-import io.hcp.testbed.under.image.Image;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,11 +53,7 @@ class PostgresqlRenewalProof {
 
     @RegisterExtension
     static final UnderClusterExtension UNDER = UnderClusterExtension.shared(
-            o -> o.nodes(REPLICAS).images(List.of(kine())).syncFrequency(Duration.ofSeconds(10)));
-
-    private static Image kine() {
-        return Image.of("docker.io/rancher/kine:v" + Programs.version("kine"), Programs.provide("kine"), "kine");
-    }
+            o -> o.nodes(REPLICAS).images(List.of(PostgresImage.kine())).syncFrequency(Duration.ofSeconds(10)));
 
     @Test
     void renewed_underLoad_nobodyNotices(TestReporter reporter) throws Exception {

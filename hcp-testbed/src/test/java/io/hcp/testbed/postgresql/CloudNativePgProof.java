@@ -25,7 +25,6 @@ import io.hcp.testbed.cluster.NamespaceSecrets;
 import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
 import io.hcp.testbed.under.UnderClusterExtension;
-import io.hcp.testbed.under.image.Image;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -72,15 +71,11 @@ class CloudNativePgProof {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     @RegisterExtension
-    static final UnderClusterExtension UNDER = UnderClusterExtension.shared(
-            options -> options.nodes(3).images(List.of(kine(), DatabaseOperator.image(), PostgresImage.provide())));
+    static final UnderClusterExtension UNDER = UnderClusterExtension.shared(options ->
+            options.nodes(3).images(List.of(PostgresImage.kine(), DatabaseOperator.image(), PostgresImage.provide())));
 
     private static ObjectStore objects;
     private static HostedControlPlanes hcp;
-
-    private static Image kine() {
-        return Image.of("docker.io/rancher/kine:v" + Programs.version("kine"), Programs.provide("kine"), "kine");
-    }
 
     private static KubernetesClient under() {
         return UNDER.cluster().client();

@@ -18,14 +18,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The operator CloudNativePG, as its project releases it, but from an image that was built here. */
-final class DatabaseOperator {
+public final class DatabaseOperator {
     private static final String MODULE = "github.com/cloudnative-pg/cloudnative-pg";
     private static final String PROGRAM = "cloudnative-pg";
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private DatabaseOperator() {}
 
-    static Image image() {
+    public static Image image() {
         String architecture = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
         String binary = "/operator/manager_" + architecture;
         return new Image(
@@ -54,7 +54,7 @@ final class DatabaseOperator {
         }
     }
 
-    static void install(KubernetesClient client) {
+    public static void install(KubernetesClient client) {
         client.load(new ByteArrayInputStream(manifest().getBytes(StandardCharsets.UTF_8)))
                 .items()
                 .forEach(object -> client.resource(object).forceConflicts().serverSideApply());

@@ -12,7 +12,6 @@ import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
 import io.hcp.testbed.under.UnderCluster;
 import io.hcp.testbed.under.UnderClusterExtension;
-import io.hcp.testbed.under.image.Image;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -35,11 +34,7 @@ class PostgresqlPodsProof {
 
     @RegisterExtension
     static final UnderClusterExtension UNDER =
-            UnderClusterExtension.shared(options -> options.nodes(3).images(List.of(kine())));
-
-    private static Image kine() {
-        return Image.of("docker.io/rancher/kine:v" + Programs.version("kine"), Programs.provide("kine"), "kine");
-    }
+            UnderClusterExtension.shared(options -> options.nodes(3).images(List.of(PostgresImage.kine())));
 
     @Test
     void list_throughAnotherReplica_isNeverStale(TestReporter reporter) throws Exception {
