@@ -45,7 +45,7 @@ public record Condition(String type, Status status, String reason, String messag
 
     /**
      * Whether all members of the tenant's own etcd are ready. A tenant serves without a minority of them, but survives no further loss.
-     * Only of tenants with several members where that is not so, or was not.
+     * A tenant gets this condition when one of several members stays unready for the first time.
      */
     public static final String DATASTORE_MEMBERS_READY = "DatastoreMembersReady";
 

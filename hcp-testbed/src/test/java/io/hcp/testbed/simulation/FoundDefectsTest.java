@@ -34,8 +34,10 @@ class FoundDefectsTest {
     }
 
     @Test
-    void volume_lostWhileNothingElseChanges_isReplacedByTheMaintainer() {
-        assertThat(run("1,THREE_MEMBERS,RETAIN,LOSE_VOLUME:0:60000")).doesNotContain("remedy");
+    @Tag("remedy")
+    void volume_lostAfterAnEmptyOneWasRecorded_theLastOneIsRecoveredFrom() {
+        assertThat(run("1,THREE_MEMBERS,RETAIN,LOSE_VOLUME:0:0,TENANT_FROM_BACKUP:7014:60000,LOSE_VOLUME:1:60000"))
+                .contains("remedy: recover from a member");
     }
 
     @Test
@@ -101,7 +103,7 @@ class FoundDefectsTest {
     @Test
     void restore_sharedEtcdWithoutAWriteSinceTheSnapshot_isDone() {
         assertThat(run("237,SHARED,SNAPSHOT,SNAPSHOT:0:300,RESTORE:0:8000"))
-                .contains("RESTORE")
+                .contains("RESTORE of")
                 .doesNotContain("remedy");
     }
 
@@ -118,5 +120,21 @@ class FoundDefectsTest {
 
         assertThat(result.violation()).as("%s", result).isEmpty();
         assertThat(result.trace().counts()).containsKeys("SUSPEND hit a request", "restore begun");
+    }
+
+    @Test
+    @Tag("remedy")
+    void retention_authorityDeletedBefore_waitsForItsBackup() {
+        assertThat(
+                        run(
+                                "2449,THREE_MEMBERS,RETAIN,KUBECTL_DELETE_OBJECT:9289:300,KUBECTL_DELETE_TENANT:9026:4000,DELETE:6478:20000"))
+                .contains("Secret acme-ca", "remedy: restore Secrets");
+    }
+
+    @Test
+    @Tag("remedy")
+    void retention_authorityDeletedAfterwards_isNotTakenForLeftovers() {
+        assertThat(run("2449,THREE_MEMBERS,RETAIN,DELETE:0:8000,KUBECTL_DELETE_OBJECT:53:300,DELETE:6478:20000"))
+                .contains("Secret acme-ca", "remedy: restore Secrets");
     }
 }

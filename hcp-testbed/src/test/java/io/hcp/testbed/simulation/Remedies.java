@@ -2,6 +2,7 @@ package io.hcp.testbed.simulation;
 
 import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.testbed.fake.UnderWorld;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +18,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
     private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-([-a-z0-9]+))");
     private static final Pattern LAST_SNAPSHOT =
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the last one .* delete it");
-    private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(?:=|: )(data-[-a-z0-9]+)");
+    private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(=|: )");
 
     /** The messages of the conditions that are false. */
     static String problem(ClusterObject tenant) {
@@ -41,8 +42,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of("restore Secrets");
         }
 
-        if (survivor.find() && model.mayHaveLostData()) {
-            administrator.update(tenant.with(survivor.group(1), "metadata", "annotations", OwnObject.RECOVER_FROM));
+        Optional<String> intact = claimWithData().filter(any -> model.readyMembers() == 0);
+        if (survivor.find() && model.mayHaveLostData() && !tenant.isDeleting() && intact.isPresent()) {
+            administrator.update(tenant.with(intact.get(), "metadata", "annotations", OwnObject.RECOVER_FROM));
             return Optional.of("recover from a member");
         }
         if (tenant.isDeleting() && problem.contains("deletionPolicy to Snapshot")) {
@@ -86,9 +88,17 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
     boolean isBeyondRepair(ClusterObject tenant) {
         return model.mayHaveLostData()
                 && problem(tenant).contains("from a snapshot")
-                && model.readyMembers() == 0
-                && !SURVIVOR.matcher(problem(tenant)).find()
+                && claimWithData().isEmpty()
                 && latest().isEmpty();
+    }
+
+    /** What the logs of the members would show. */
+    private Optional<String> claimWithData() {
+        return new Administrator(world)
+                .all(Kind.VOLUME_CLAIM).stream()
+                        .filter(world::hasData)
+                        .map(ClusterObject::name)
+                        .findFirst();
     }
 
     /** Of the present tenant: an earlier one of its name has another authority. */

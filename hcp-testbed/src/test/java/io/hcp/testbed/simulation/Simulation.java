@@ -145,7 +145,7 @@ final class Simulation {
                 return;
             }
             if (model.tenant().filter(remedies::isBeyondRepair).isPresent()) {
-                tell("most volumes lost without a snapshot", "");
+                tell("no remedy: all volumes lost without a snapshot", "");
                 return;
             }
             // A remedy for a pod that is not ready begins with "wait".

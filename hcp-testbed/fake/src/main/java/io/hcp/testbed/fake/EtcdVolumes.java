@@ -133,6 +133,12 @@ final class EtcdVolumes {
         return Optional.ofNullable(running.get(host)).flatMap(this::on);
     }
 
+    /** Whether a volume has the data of a member that its etcd still knows. */
+    boolean hasMember(String volume) {
+        Data found = data.get(volume);
+        return found != null && found.etcd().members().has(found.member());
+    }
+
     /** Finds the etcd that a volume has a part of. */
     Optional<FakeEtcd> on(String volume) {
         return Optional.ofNullable(data.get(volume)).map(Data::etcd);

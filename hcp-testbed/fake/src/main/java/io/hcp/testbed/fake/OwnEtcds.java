@@ -178,6 +178,10 @@ final class OwnEtcds {
         services.values().forEach(volumes::restore);
     }
 
+    boolean hasData(String claim) {
+        return volumes.hasMember(claim);
+    }
+
     /** Copies what is on a volume to another one. */
     void copy(String from, String to) {
         volumes.copy(from, to);

@@ -117,6 +117,16 @@ public final class UnderWorld {
         ownEtcds.copy(from, to);
     }
 
+    /**
+     * Looks at a volume.
+     *
+     * @param claim its PersistentVolumeClaim
+     * @return true if it has the data of a member of etcd that was not removed
+     */
+    public synchronized boolean hasData(ClusterObject claim) {
+        return ownEtcds.hasData(claim.uid().orElse(""));
+    }
+
     /** The etcd of a tenant whose member has this name, or the shared one. */
     synchronized FakeEtcd etcdAt(String host) {
         return ownEtcds.at(host).orElseGet(this::etcd);

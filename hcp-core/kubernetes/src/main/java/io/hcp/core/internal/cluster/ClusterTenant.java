@@ -33,6 +33,7 @@ import io.hcp.core.internal.cluster.plan.RenderRevisionUpgrade;
 import io.hcp.core.internal.cluster.plan.ServiceState;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.engine.BuiltInTenant;
 import io.hcp.core.internal.engine.DescriptionCondition;
 import io.hcp.core.internal.engine.Ids;
@@ -199,6 +200,9 @@ final class ClusterTenant implements BuiltInTenant {
             found.retainedId().ifPresent(id -> {
                 throw retained(id);
             });
+            if (Removal.lacksClusterAuthority(found.secrets())) {
+                throw perhapsRetained();
+            }
             if (found.secrets().secrets().isEmpty() && found.claims().isEmpty()) {
                 OwnObject unused = cache.resource().require(); // throws: it does not exist
             }
@@ -208,6 +212,15 @@ final class ClusterTenant implements BuiltInTenant {
                 .map(TenantRecord::spec)
                 .orElseGet(() -> OwnObject.named(cache.names().tenant()));
         return ClusterPlanner.delete(spec, observed);
+    }
+
+    private HcpException perhapsRetained() {
+        return new HcpException(
+                ErrorKind.BLOCKED,
+                "what is left of tenant \"%1$s\" may have been retained: Secret %1$s-ca, which would say so, is gone"
+                        .formatted(cache.names().tenant()),
+                "restore the Secret from a backup. Or, if the data is not needed: kubectl delete pvc,secret -l %s=%s"
+                        .formatted(ObjectMetadata.TENANT_LABEL, cache.names().tenant()));
     }
 
     /** Its deletion ended as its description said: what was kept is not to go with another call of the same. */
@@ -269,6 +282,7 @@ final class ClusterTenant implements BuiltInTenant {
             cache.journal().refuse(lease, Ids.operation(random), problem, found);
             Credentials.renewPresent(cache, cluster, time, lease);
             new CertificateStatus(cache, cluster, time).tell(lease);
+            new MemberReadiness(cache, cluster, time).update(lease);
         }
     }
 

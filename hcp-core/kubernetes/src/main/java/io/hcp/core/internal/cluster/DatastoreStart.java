@@ -45,7 +45,7 @@ record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, Serv
         return objects.stream().map(ClusterObject::id).collect(Collectors.joining(", "));
     }
 
-    /** Then its members may have got their volumes, and never have started. */
+    /** The volumes of such a tenant may exist although no member has ever started. */
     private boolean hasNeverServed() {
         return Served.of(cache.clusterAuthority()) == Served.NO
                 && !cache.resource().require().isBootstrapped();
@@ -65,7 +65,7 @@ record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, Serv
         }
     }
 
-    /** Members that were rendered without a Secret of founders always may. */
+    /** Whether members without data may found an etcd. Older revisions have no Secret that forbids it. */
     boolean isOpen(EtcdObjects drawn) {
         return drawn.founders(true)
                 .map(ObjectRenderer::drawn)

@@ -1,6 +1,8 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import java.util.List;
 import java.util.Map;
@@ -194,9 +196,13 @@ final class Diagnosis {
         if (!Members.isMember(pod)) {
             return "";
         }
+        TenantNames names = new TenantNames(
+                pod.namespace(), pod.label(ObjectMetadata.TENANT_LABEL).orElse(""));
         return quorum
-                ? " (if its volume has lost its data, have it copy that from the others: kubectl delete --wait=false pvc/%s pod/%s)"
-                        .formatted(new TenantNames(pod.namespace(), "").claim(pod.name()), pod.name())
-                : " (if its volume has lost its data, restore the tenant from a snapshot)";
+                ? " (if its volume has lost its data, replace the member by a copy of the others: kubectl delete --wait=false pvc/%s pod/%s)"
+                        .formatted(names.claim(pod.name()), pod.name())
+                : (" (if volumes have lost their data, restore the tenant from a snapshot; or, if one of several still has it, keep"
+                                + " that one and delete the others: kubectl annotate tcp %s %s=CLAIM)")
+                        .formatted(names.tenant(), OwnObject.RECOVER_FROM);
     }
 }

@@ -61,11 +61,10 @@ record EtcdSteps(StepContext step) {
     /** Adds the members that are described and missing. */
     String addMembers() {
         new NewImages(step).beforeMembersJoin();
-        TenantCache cache = step.cache();
-        String added = joining().add(PodTopology.members(step.approved().spec()), this::withMembers);
+        String added =
+                joining().add(PodTopology.members(step.approved().spec()), this::withMembers, this::recordClaims);
         // Noted while the StatefulSet still has the joining form: from then on, a claim that is not noted has no data.
-        cache.resource().found(claimsWithData());
-        cache.resource().editStatus(step.lease(), cache.resource()::noting);
+        recordClaims();
         step.applying().apply(step.desired().statefulSet().orElseThrow());
         return added;
     }
@@ -85,6 +84,12 @@ record EtcdSteps(StepContext step) {
         String added = addMembers();
         cache.resource().edit(step.lease(), OwnObject::recovered);
         return isolated + "; " + added;
+    }
+
+    private void recordClaims() {
+        TenantResource resource = step.cache().resource();
+        resource.found(claimsWithData());
+        resource.editStatus(step.lease(), resource::noting);
     }
 
     /** Only a member that is ready proves its claim: a volume can be lost while other members join. */

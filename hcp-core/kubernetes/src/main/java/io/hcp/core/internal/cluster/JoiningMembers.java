@@ -69,13 +69,13 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
      * @param wanted how many there are to be
      * @param drawn etcd with a number of members
      */
-    String add(int wanted, IntFunction<EtcdObjects> drawn) {
+    String add(int wanted, IntFunction<EtcdObjects> drawn, Runnable afterEach) {
         mendSingle(drawn.apply(1));
         Set<String> kept = kept();
-        if (kept.size() == 1) {
-            requireReady(
-                    kept.iterator().next().substring(cache.names().claim("").length()),
-                    "the others are added once it is");
+        if (kept.size() == 1 && members() == 2) { // the plan cannot know whether the second one had a vote
+
+            requireSurvivor(
+                    kept.iterator().next().substring(cache.names().claim("").length()));
         }
         List<String> added = new ArrayList<>();
         for (int number = 0; number < wanted; number++) {
@@ -84,6 +84,7 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
             if (hasData ? number > 0 && !isVoting(member) : !isThere(member)) {
                 join(member, drawn.apply(Math.max(number + 1, members())));
                 added.add(member);
+                afterEach.run();
             }
         }
         return added.isEmpty() ? "all have their vote" : "added " + String.join(", ", added);
@@ -126,7 +127,7 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
                         DatastoreRoll.requireVolume(cache, pod);
                         cluster.objects().delete(lease, pod);
                     });
-            requireReady(member, "the others are added once it is");
+            requireSurvivor(member);
         }
     }
 
@@ -134,34 +135,36 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
         return awaitReady(member, PATIENCE);
     }
 
-    void requireReady(String member, String meanwhile) {
+    /** Waits for the member that the others are to copy from. If that takes long, the status says how to go on without them. */
+    void requireSurvivor(String member) {
+        String annotate = "kubectl annotate tcp %s %s=".formatted(cache.names().tenant(), OwnObject.RECOVER_FROM);
+        requireReady(
+                member,
+                "the others are added once it is. If it waits for members whose volumes are lost, go on without them: "
+                        + annotate + cache.names().claim(member)
+                        + ". If its own volume is empty, name another claim there, or restore the tenant from a snapshot");
+    }
+
+    private void requireReady(String member, String advice) {
+        HcpException notReady = new HcpException(
+                ErrorKind.TIMEOUT,
+                "member " + member + " of etcd is not ready",
+                "look at its log and its events; " + advice);
         long deadline = time.nanoTime() + COPIED.toNanos();
         Duration patience = CREATION;
         while (!awaitReady(member, Time.min(patience, time.left(deadline)))) {
             boolean late = patience.equals(LONGEST_PATIENCE);
-            Optional<HcpException> refusal = refusal(
-                    member, Optional.of(Finding.of(notReady(member, meanwhile))).filter(any -> late));
+            Optional<HcpException> refusal =
+                    refusal(member, Optional.of(Finding.of(notReady)).filter(any -> late));
             if (time.left(deadline).isZero()) {
-                throw refusal.orElseGet(() -> notReady(member, meanwhile));
+                throw refusal.orElse(notReady);
             }
             patience = Time.min(patience.multipliedBy(2), LONGEST_PATIENCE);
         }
+        cache.journal().note(facts -> facts.withWaiting(Optional.empty()));
     }
 
-    private HcpException notReady(String member, String meanwhile) {
-        return new HcpException(
-                ErrorKind.TIMEOUT,
-                "member " + member + " of etcd is not ready",
-                ("look at its log and its events; %s. If it waits for members whose volumes are lost, go on without them:"
-                                + " kubectl annotate tcp %s %s=%s")
-                        .formatted(
-                                meanwhile,
-                                cache.names().tenant(),
-                                OwnObject.RECOVER_FROM,
-                                cache.names().claim(member)));
-    }
-
-    /** Tells the status, and returns, why the under cluster creates no pod for a member. Otherwise the status says what is given. */
+    /** Tells the status, and returns, why the under cluster creates no pod for a member. Without a refusal, the status shows the given finding. */
     private Optional<HcpException> refusal(String member, Optional<Finding> otherwise) {
         Optional<Finding> refusal = cluster.isBusy()
                 ? Optional.empty()

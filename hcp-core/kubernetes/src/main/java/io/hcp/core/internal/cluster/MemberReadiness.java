@@ -52,8 +52,10 @@ record MemberReadiness(TenantCache cache, UnderCluster cluster, Time time) {
         etcd().filter(set -> isReported()).ifPresent(set -> write(lease, set));
     }
 
+    /** Between operations, only its version is cached. */
     private Optional<ClusterObject> etcd() {
-        return cache.live("StatefulSet " + cache.names().etcd());
+        return cache.live("StatefulSet " + cache.names().etcd())
+                .filter(set -> !set.object("spec").isEmpty());
     }
 
     private boolean isReported() {

@@ -248,8 +248,8 @@ final class Observation {
     }
 
     /**
-     * New claims are recorded once all members are ready. If none are recorded, a quorum is enough: without a record, no member with a new
-     * claim would ever be replaced.
+     * New claims are recorded once all members are ready. If a member is unready and none are recorded, a quorum is enough: without a
+     * record, deleting its claim would not get it replaced.
      */
     private static boolean isToRecordClaims(OwnObject own, ClusterObject etcd) {
         return Rollout.areMembersReady(etcd)

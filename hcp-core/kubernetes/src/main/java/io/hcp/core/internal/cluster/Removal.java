@@ -5,6 +5,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
@@ -227,8 +228,17 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
 
     /** Volumes, authorities and keys stay, and on the cluster's authority what is needed to go on with them. */
     String retain(TenantRecord from) {
-        Optional<ClusterObject> authority = Optional.ofNullable(
-                cache.readSecrets().secrets().get(cache.names().authority(Authority.CLUSTER)));
+        SecretTexts secrets = cache.readSecrets();
+        String name = cache.names().authority(Authority.CLUSTER);
+        Optional<ClusterObject> authority =
+                Optional.ofNullable(secrets.secrets().get(name));
+        if (lacksClusterAuthority(secrets)) {
+            throw new HcpException(
+                    ErrorKind.PKI_DAMAGED,
+                    "the data of tenant \"%s\" cannot be retained without Secret %s, on which that is recorded"
+                            .formatted(cache.names().tenant(), name),
+                    "restore the Secret from a backup: without it the tenant could not come back. Or, if its data is not needed, set spec.lifecycle.deletionPolicy to Delete");
+        }
         String tenantId = authority
                 .map(secret -> note(secret, from))
                 .orElseGet(() -> from.spec().tenantId().orElseThrow());
@@ -247,6 +257,15 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
         return data
                 ? "apply the tenant with tenantId " + tenantId + " to bring it back"
                 : "there was no volume any more; its keys are kept under tenantId " + tenantId;
+    }
+
+    /** Whether the Secret is gone on which retained data is recorded, while other authorities or keys are there. */
+    static boolean lacksClusterAuthority(SecretTexts secrets) {
+        return !secrets.secrets().containsKey(secrets.names().authority(Authority.CLUSTER))
+                && secrets.secrets().values().stream()
+                        .anyMatch(secret -> secret.label(ObjectMetadata.COMPONENT_LABEL)
+                                .filter(ObjectMetadata::isIrreplaceable)
+                                .isPresent());
     }
 
     /** Notes whose data it is, and returns the id; a description that was never carried out does not replace a note. */

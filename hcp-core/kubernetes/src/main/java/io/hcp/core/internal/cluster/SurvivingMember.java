@@ -4,6 +4,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.gateway.Lease;
 import java.time.Duration;
@@ -30,30 +31,49 @@ record SurvivingMember(
         String survivor = claim.substring(cache.names().claim("").length());
         int number = Integer.parseInt(survivor.substring(survivor.lastIndexOf('-') + 1));
         EtcdObjects etcd = drawn.apply(number + 1);
-        new DatastoreStart(cache, cluster, lease, applying).note(claims()); // a retained tenant's were forgotten
-        if (!members.isReady(survivor) && lacksQuorum(wanted)) {
+        new DatastoreStart(cache, cluster, lease, applying).note(cache.claims()); // a retained tenant's were forgotten
+        boolean othersAreEmpty = lacksQuorum(wanted);
+        if (!members.isReady(survivor) && (othersAreEmpty || (wanted > 1 && isNoneReady()))) {
             applying.apply(ObjectRenderer.drawn(etcd.surviving()));
-            removeOthers(claim, survivor);
+            if (othersAreEmpty) {
+                removeOthers(claim, survivor);
+            }
             exchange(survivor);
         }
         if (isForced(survivor)) {
+            if (!othersAreEmpty) {
+                giveUpOthers(claim, survivor);
+            }
             applying.apply(ObjectRenderer.drawn(etcd.joining(List.of(survivor))));
             exchange(survivor);
         }
         return "with the data of " + survivor;
     }
 
-    private List<ClusterObject> claims() {
-        return cache.claims();
+    private boolean isNoneReady() {
+        return cluster.objects().list(Kind.POD, Members.labels(cache.names())).stream()
+                .noneMatch(Members::isReady);
+    }
+
+    /** The record does not say which volumes are empty. So the others stay until the chosen one has shown that it has data. */
+    private void giveUpOthers(String claim, String survivor) {
+        members.requireSurvivor(survivor);
+        cache.resource()
+                .found(cache.claims().stream()
+                        .filter(own -> own.name().equals(claim))
+                        .toList());
+        cache.resource().editStatus(lease, object -> cache.resource().noting(OwnObject.withoutVolumes(object)));
+        removeOthers(claim, survivor);
     }
 
     private boolean lacksQuorum(int wanted) {
-        return VolumeClaims.of(claims(), cache.resource().require().volumes()).lackQuorum(wanted);
+        return VolumeClaims.of(cache.claims(), cache.resource().require().volumes())
+                .lackQuorum(wanted);
     }
 
     /** What is on their volumes is not the tenant's. Their pods end, for they have to begin without data. */
     private void removeOthers(String claim, String survivor) {
-        claims().stream()
+        cache.claims().stream()
                 .filter(other -> !other.name().equals(claim))
                 .forEach(other -> cluster.objects().delete(lease, other));
         cluster.objects().list(Kind.POD, Members.labels(cache.names())).stream()
@@ -68,7 +88,7 @@ record SurvivingMember(
             cluster.objects().delete(lease, pod);
             boolean unused = cluster.objects().awaitEnd(pod, LIMIT);
         });
-        members.requireReady(member, "the others are added once it is");
+        members.requireSurvivor(member);
     }
 
     private boolean isForced(String member) {

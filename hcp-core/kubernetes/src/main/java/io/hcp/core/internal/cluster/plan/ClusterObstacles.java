@@ -91,7 +91,10 @@ record ClusterObstacles(TenantControlPlane wanted, ObservedClusterTenant observe
                 ErrorKind.BLOCKED,
                 "what is kept of %s beside its description is lost: annotation %s of its TenantControlPlane"
                         .formatted(tenant(), OwnObject.KEPT),
-                ("restore the annotation from a backup of the object. Without one, set it to {\"renderRevision\":%1$d}; if there are"
+                ((observed.authorities() == Authorities.PRESENT
+                                        ? ""
+                                        : "if the tenant was retained, restore Secret %2$s-ca from a backup, which has a copy. Otherwise ")
+                                + "restore the annotation from a backup of the object. Without one, set it to {\"renderRevision\":%1$d}; if there are"
                                 + " Secrets %2$s-encryption-*, name these keys, the oldest first, and what was encrypted, as in"
                                 + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}")
                         .formatted(liveRevision(), wanted.name()));

@@ -196,7 +196,7 @@ public final class ClusterPlanner {
                     ClusterTask.RECOVER_DATASTORE,
                     "from " + observed.volumes().survivor().get() + ", as somebody has chosen",
                     prepared);
-        } else if (members.isEmpty() || members.get().isScaledDown(observed.volumes())) {
+        } else if (members.isEmpty() || members.get().isScaledDown(observed.volumes(), PodTopology.members(wanted))) {
             steps.add(
                     ClusterTask.START_DATASTORE,
                     members.isEmpty() ? "it is not there" : "it was scaled down",
@@ -223,7 +223,9 @@ public final class ClusterPlanner {
     private boolean isRecovery(Optional<MembersFound> members) {
         return observed.volumes().survivor().isPresent()
                 && (observed.volumes().lackQuorum(PodTopology.members(wanted))
-                        || members.filter(MembersFound::areReady).isPresent());
+                        || members.filter(found -> found.areReady()
+                                        || (PodTopology.members(wanted) > 1 && found.mayNeedRecovery()))
+                                .isPresent());
     }
 
     /**

@@ -23,8 +23,16 @@ record MembersFound(ClusterObject set) {
     }
 
     /** Whether somebody has stopped members that have data. They are still members, so the others may have no quorum to add any. */
-    boolean isScaledDown(VolumeClaims volumes) {
-        return volumes.kept().stream().anyMatch(claim -> VolumeClaims.ordinal(claim) >= number(set));
+    boolean isScaledDown(VolumeClaims volumes, int described) {
+        return volumes.kept().stream()
+                .mapToInt(VolumeClaims::ordinal)
+                .anyMatch(ordinal -> ordinal >= number(set) && ordinal < described);
+    }
+
+    /** Whether no member is ready, or one is being made to go on without the others. */
+    boolean mayNeedRecovery() {
+        return set.number("status", "readyReplicas") <= 0
+                || set.object("spec", "template").toString().contains(EtcdObjects.FORCED);
     }
 
     /** Also if all are there, but nobody has seen to it that the last one got its vote. */

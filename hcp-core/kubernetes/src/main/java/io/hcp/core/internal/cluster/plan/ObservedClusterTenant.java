@@ -35,7 +35,7 @@ import java.util.TreeSet;
  * @param store its part of the datastore that it shares; empty if it has an etcd of its own, or if that does not count
  * @param sharesKey true if replicas write without the encryption key that is wanted, and some may not be able to read with it
  * @param admitted the paths in which desired objects differ from live ones after admission; others are compared as they are
- * @param served what is recorded of that beside the status
+ * @param served whether the tenant has ever served, as far as that is known without its status
  */
 public record ObservedClusterTenant(
         Optional<TenantRecord> record,

@@ -135,10 +135,10 @@ public record VolumeClaims(
                 .toList();
     }
 
-    /** Whether so many were made anew, or are gone, that the members which have their data cannot agree on anything. Beside the
-     * only recorded claim, others are of members that were being added. */
+    /** Whether so many were made anew, or are gone, that the members which have their data cannot agree on anything. No etcd has two
+     * members for good: the second one may have been without a vote. */
     boolean lackQuorum() {
-        return members() > 1 && noted.size() != 1 && lackQuorum(members());
+        return members() > 1 && !(members() == 2 && noted.size() == 1) && lackQuorum(members());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.plan;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +55,10 @@ record VolumeObstacles(TenantControlPlane wanted, ObservedClusterTenant observed
         boolean trusted = observed.members(wanted.name())
                 .filter(members -> members.isJoining() || members.areReady())
                 .isPresent();
-        return !trusted && volumes().lackQuorum() && volumes().survivor().isEmpty();
+        return !trusted
+                && PodTopology.members(wanted) > 1
+                && volumes().lackQuorum()
+                && volumes().survivor().isEmpty();
     }
 
     private Obstacle fewSurvivors() {
