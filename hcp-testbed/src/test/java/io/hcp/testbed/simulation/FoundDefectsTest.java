@@ -137,4 +137,21 @@ class FoundDefectsTest {
         assertThat(run("2449,THREE_MEMBERS,RETAIN,DELETE:0:8000,KUBECTL_DELETE_OBJECT:53:300,DELETE:6478:20000"))
                 .contains("Secret acme-ca", "remedy: restore Secrets");
     }
+
+    @Test
+    @Tag("remedy")
+    void retainedTenant_inASharedEtcdWithoutOneAuthority_getsNoNewOne() {
+        assertThat(
+                        run(
+                                "3409,SHARED,RETAIN,KUBECTL_DELETE_TENANT:1504:0,FAULT:4464:3000,KUBECTL_DELETE_OBJECT:754:8000"))
+                .contains("Secret acme-proxy", "remedy: restore Secrets");
+    }
+
+    @Test
+    void lastSnapshot_ofATenantThatPostgresqlHasLockedOut_isTaken() {
+        assertThat(
+                        run(
+                                "3672,POSTGRESQL,RETAIN,SET_CLOCK:2242:3000,SET_CLOCK:2289:0,KUBECTL_DELETE_TENANT:453:60000,KUBECTL_APPLY:9576:60000,KUBECTL_DELETE_TENANT:4562:60000"))
+                .doesNotContain("remedy");
+    }
 }

@@ -22,7 +22,7 @@ import java.util.Random;
 final class Faults {
     private static final Map<String, String> REPLICAS = Map.of("app.kubernetes.io/component", "control-plane");
     private static final Map<String, String> MEMBERS = Map.of("app.kubernetes.io/component", "etcd");
-    private static final Map<String, String> PRIMARY = Map.of("cnpg.io/instanceRole", "primary");
+    static final Map<String, String> PRIMARY = Map.of("cnpg.io/instanceRole", "primary");
 
     static final Map<String, String> THREE_MEMBERS =
             Map.of("app.kubernetes.io/component", "etcd", "hcp.io/tenant", SoakProof.THREE_MEMBERS);
@@ -101,8 +101,12 @@ final class Faults {
         };
     }
 
+    private boolean areNodesUp() {
+        return cluster.nodes().stream().allMatch(node -> node.isRunning() && node.isReady());
+    }
+
     private Optional<String> switchOffNode() {
-        if (!cluster.nodes().stream().allMatch(node -> node.isRunning() && node.isReady())) {
+        if (!areNodesUp()) {
             return Optional.empty();
         }
         UnderNode node = any(cluster.nodes()).orElseThrow();
@@ -124,8 +128,7 @@ final class Faults {
     /** Only if all copies are ready, so that a store never loses more than one of three. */
     private Optional<String> loseVolume(Map<String, String> store) {
         List<Pod> copies = ready(store);
-        boolean whole =
-                copies.size() == SoakProof.COPIES && cluster.nodes().stream().allMatch(UnderNode::isRunning);
+        boolean whole = copies.size() == SoakProof.COPIES && areNodesUp();
         return any(copies).filter(pod -> whole).map(pod -> {
             pod.getSpec().getVolumes().stream()
                     .filter(volume -> volume.getPersistentVolumeClaim() != null)

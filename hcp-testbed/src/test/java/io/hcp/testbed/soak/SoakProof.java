@@ -6,13 +6,16 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
 import io.hcp.core.Manifests;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.cluster.NamespaceSecrets;
 import io.hcp.testbed.engine.Seeds;
@@ -35,6 +38,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -52,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
             "metallb-controller",
             "metallb-speaker",
             "kine",
+            "kubectl",
             "cloudnative-pg"
         },
         root = true)
@@ -61,6 +67,8 @@ class SoakProof {
     static final int COPIES = 3;
 
     private static final String REPLICATED = "replicated";
+    private static final String ON_CLOUDNATIVE_PG = "cloudnative-pg";
+    private static final Pattern COMMAND = Pattern.compile("kubectl (.*)");
     private static final int MINUTES = Integer.getInteger("hcp.minutes", 35);
     private static final Duration BETWEEN_WRITES = Duration.ofMillis(500);
     private static final Duration LIMIT = Duration.ofMinutes(12);
@@ -73,7 +81,7 @@ class SoakProof {
             tenant(THREE_MEMBERS)
                     .withControlPlane(p -> p.replicas(2))
                     .withDataStore(d -> d.etcd(e -> e.members(COPIES))),
-            tenant("cloudnative-pg").withDataStore(d -> d.name(REPLICATED)));
+            tenant(ON_CLOUDNATIVE_PG).withDataStore(d -> d.name(REPLICATED)));
 
     @RegisterExtension
     static final UnderClusterExtension UNDER = UnderClusterExtension.shared(options -> options.nodes(COPIES)
@@ -82,6 +90,7 @@ class SoakProof {
     private final Random random = new Random(Seeds.print(SoakProof.class));
     private final long begun = System.nanoTime();
     private final Map<String, AcknowledgedWrites> clients = new TreeMap<>();
+    private int remedies;
 
     private static TenantControlPlane tenant(String name) {
         return TenantControlPlane.builder()
@@ -126,7 +135,7 @@ class SoakProof {
                     .build());
             create(hcp, maintainers);
             Faults faults = new Faults(UNDER.cluster(), maintainers, sharedEtcd, server, random);
-            soak(faults);
+            soak(hcp, faults);
             // The first version does not maintain tenants that a later one has created.
             boolean unused = maintainers.kill(Version.FIRST);
             awaitRecovery(hcp, faults);
@@ -152,14 +161,35 @@ class SoakProof {
         List.of(Version.values()).forEach(maintainers::start);
     }
 
-    private void soak(Faults faults) throws SQLException {
+    private void soak(HostedControlPlanes hcp, Faults faults) throws SQLException {
         long end = System.nanoTime() + Duration.ofMinutes(MINUTES).toNanos();
         while (System.nanoTime() - end < 0) {
             Jvm.sleep(Duration.ofSeconds(random.nextInt(10, 50)));
             faults.recover(false);
+            followRemedy(hcp, faults);
             say(faults.injectNext().orElse("no fault is possible") + "; acknowledged: " + acknowledged());
         }
         faults.recover(true);
+    }
+
+    /** CloudNativePG does not recover by itself from the loss of a primary while a standby is copied. */
+    private void followRemedy(HostedControlPlanes hcp, Faults faults) {
+        if (!faults.ready(Faults.PRIMARY).isEmpty()) {
+            return;
+        }
+        try {
+            Plan unused = hcp.plan(ON_CLOUDNATIVE_PG);
+        } catch (HcpException e) {
+            Matcher command = COMMAND.matcher(e.remedy());
+            if (command.find()) {
+                try (Kubectl kubectl = new Kubectl(UNDER.cluster().kubeconfig())) {
+                    int exitCode = kubectl.run(("--namespace=" + NAMESPACE + " " + command.group(1)).split(" "))
+                            .exitCode();
+                    say("remedy: " + command.group() + "; exit code " + exitCode);
+                    remedies++;
+                }
+            }
+        }
     }
 
     private List<Integer> acknowledged() {
@@ -170,6 +200,7 @@ class SoakProof {
         Map<String, Integer> before = new TreeMap<>();
         clients.forEach((name, client) -> before.put(name, client.count()));
         await().atMost(LIMIT).pollInterval(Duration.ofSeconds(5)).untilAsserted(() -> {
+            followRemedy(hcp, faults);
             assertReconciled();
             assertThat(faults.ready(Faults.THREE_MEMBERS)).as("members of etcd").hasSize(COPIES);
             assertThat(faults.ready(Faults.INSTANCES))
@@ -204,7 +235,7 @@ class SoakProof {
         }
         say("faults: " + faults.counts());
         assertThat(faults.counts()).containsOnlyKeys(Faults.Kind.values());
-        return "%d minutes, %d faults of %d kinds: %d writes acknowledged, 0 lost; all %d tenants ready at the end"
+        return "%d minutes, %d faults of %d kinds: %d writes acknowledged, 0 lost; %d remedies followed; all %d tenants ready at the end"
                 .formatted(
                         MINUTES,
                         faults.counts().values().stream()
@@ -212,6 +243,7 @@ class SoakProof {
                                 .sum(),
                         faults.counts().size(),
                         acknowledged().stream().mapToInt(Integer::intValue).sum(),
+                        remedies,
                         clients.size());
     }
 }

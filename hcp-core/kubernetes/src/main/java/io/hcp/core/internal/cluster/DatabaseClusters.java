@@ -6,6 +6,7 @@ import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.cluster.database.DatabaseObjects;
+import io.hcp.core.internal.cluster.database.MissingPrimary;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods;
@@ -91,10 +92,7 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
         String primary = cluster.objects().list(Kind.POD, labels).stream()
                 .findFirst()
                 .map(ClusterObject::name)
-                .orElseThrow(() -> new HcpException(
-                        ErrorKind.IO,
-                        "PostgreSQL cluster " + name + " has no primary now",
-                        "wait until one of its standbys has taken over, then make the same call again"));
+                .orElseThrow(() -> MissingPrimary.of(name, cluster.objects().get(Kind.DATABASE_CLUSTER, name)));
         Pods.PodPort way = cluster.pods().open(primary, PORT);
         try {
             return new DatabaseThroughPod(access.connect(who.through(way.url().getAuthority())), way);

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.cluster.plan.ClusterTask;
+import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.Optional;
@@ -16,7 +17,18 @@ record DeletionSteps(StepContext step) {
 
     /** Takes the last snapshot, if the deletion policy asks for one. */
     String leaveSnapshot() {
+        if (step.isPlanned(ClusterTask.WIPE)) {
+            readmit(part());
+        }
         return removal().leaveSnapshot(step.approved().record(), this::requirePolicy);
+    }
+
+    /** PostgreSQL is read as the tenant, which an earlier deletion with another policy may have locked out. */
+    private static void readmit(StorePart part) {
+        StoreState state = part.look();
+        if (state.filled() && !state.admitted()) {
+            String unused = part.admit();
+        }
     }
 
     /** While the API servers exist, they prove to which tenant its part of a datastore belongs. */

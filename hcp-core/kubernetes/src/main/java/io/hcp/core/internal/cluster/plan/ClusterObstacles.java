@@ -11,7 +11,6 @@ import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
 import io.hcp.core.internal.cluster.record.OwnObject;
-import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.plan.Obstacles;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
@@ -147,7 +146,7 @@ record ClusterObstacles(TenantControlPlane wanted, ObservedClusterTenant observe
         }
         // What is said of a tenant in its status may be lost with its Secrets, and what it has stored is still there.
         boolean needed = !observed.volumes().isEmpty()
-                || observed.bootstrapped()
+                || observed.hasServed()
                 || observed.store().filter(part -> part.filled() && part.own()).isPresent();
         return when(
                 needed && observed.authorities() != Authorities.PRESENT,
@@ -166,9 +165,7 @@ record ClusterObstacles(TenantControlPlane wanted, ObservedClusterTenant observe
     }
 
     private Optional<Obstacle> datastore() {
-        boolean expected = observed.bootstrapped()
-                || observed.served() == Served.YES
-                || (observed.retained().isPresent() && observed.served() == Served.UNKNOWN);
+        boolean expected = observed.hasServed();
         if (wanted.dataStore().name().isPresent()) {
             // A backup brings the object back without its status.
             boolean served = expected

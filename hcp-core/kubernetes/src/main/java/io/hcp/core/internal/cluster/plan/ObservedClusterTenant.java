@@ -145,6 +145,11 @@ public record ObservedClusterTenant(
                 served);
     }
 
+    /** Whether its datastore and authorities must be there. What an earlier version has retained is assumed to have served. */
+    boolean hasServed() {
+        return bootstrapped() || served == Served.YES || (retained.isPresent() && served == Served.UNKNOWN);
+    }
+
     /** Whether somebody may miss the tenant's API; its volumes tell so if its status is lost. */
     boolean mayServe() {
         return bootstrapped() || !volumes.isEmpty();
