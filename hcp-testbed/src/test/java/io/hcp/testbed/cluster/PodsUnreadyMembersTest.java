@@ -111,6 +111,19 @@ class PodsUnreadyMembersTest extends MaintainedPods {
         assertThat(condition()).contains("etcd has no quorum").doesNotContain("kubectl delete");
     }
 
+    @Test
+    void maintain_changeThatAStatusCallHasReadFirst_isStillRepaired() {
+        create(THREE);
+        maintain();
+
+        world.applyAsOther(
+                ClusterObject.named(Kind.STATEFUL_SET, "tenants", "acme-etcd").with(0L, "spec", "replicas"));
+        var unused = instance.hcp.get("acme").orElseThrow().status();
+        pass(Duration.ofSeconds(20));
+
+        assertAllHaveTheData();
+    }
+
     private void recoverFrom(int member) {
         world.applyAsOther(ClusterObject.named(Kind.TENANT, "tenants", "acme")
                 .with("data-acme-etcd-" + member, "metadata", "annotations", OwnObject.RECOVER_FROM));

@@ -27,7 +27,7 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
             "dataStores", HostedControlPlanes::dataStores,
             "certificateExpiries", HostedControlPlanes::certificateExpiries,
             "certificates", hcp -> hcp.get(NAME).map(ControlPlane::certificates),
-            "lastOperation", hcp -> hcp.get(NAME).map(ControlPlane::lastOperation)));
+            "lastOperation", hcp -> hcp.get(NAME).flatMap(ControlPlane::lastOperation)));
 
     private static String call(SimulatedProcess process, Consumer<HostedControlPlanes> call) {
         process.call(call);

@@ -154,4 +154,13 @@ class FoundDefectsTest {
                                 "3672,POSTGRESQL,RETAIN,SET_CLOCK:2242:3000,SET_CLOCK:2289:0,KUBECTL_DELETE_TENANT:453:60000,KUBECTL_APPLY:9576:60000,KUBECTL_DELETE_TENANT:4562:60000"))
                 .doesNotContain("remedy");
     }
+
+    @Test
+    @Tag("remedy")
+    void retainedTenant_deletedDuringARestore_comesBackByAnotherOne() {
+        assertThat(
+                        run(
+                                "4014,THREE_MEMBERS,RETAIN,KUBECTL_SNAPSHOT:2212:20000,RESTORE:1709:8000,KUBECTL_DELETE_TENANT:2195:8000"))
+                .contains("remedy: restore a snapshot");
+    }
 }

@@ -203,7 +203,7 @@ final class ClusterMaintenance implements MaintainedBackend {
                 return;
             }
             tenant(object).ifPresent(tenant -> {
-                String version = version(object);
+                String version = ObservedChanges.version(object);
                 String before = versions.computeIfAbsent(tenant, name -> new ConcurrentHashMap<>())
                         .put(object.id(), version);
                 if (!version.equals(before) && owns.containsKey(tenant)) {
@@ -293,15 +293,6 @@ final class ClusterMaintenance implements MaintainedBackend {
             return object.label(ObjectMetadata.TENANT_LABEL);
         }
 
-        /** What tells of the status alone is no other version. */
-        private static String version(ClusterObject object) {
-            long generation = object.number("metadata", "generation");
-            return object.uid().orElse("")
-                    + (generation > 0
-                            ? " " + generation
-                            : "/" + object.resourceVersion().orElse(""));
-        }
-
         /** Whoever tells of it waits for nothing. */
         private void preempted(Preemption preemption) {
             cluster.later(Duration.ZERO, () -> follower.preempted(preemption));
@@ -330,12 +321,16 @@ final class ClusterMaintenance implements MaintainedBackend {
         public boolean isSettled(String tenant) {
             ObjectState own = owns.get(tenant);
             TenantCache cache = caches.apply(tenant);
-            if (own == null || own.urgent() || unsettled.remove(tenant) || new TenantProbe(cache, cluster).isNews()) {
+            if (own == null
+                    || own.urgent()
+                    || unsettled.remove(tenant)
+                    || cache.changes().takeUnreconciled()
+                    || new TenantProbe(cache, cluster).isNews()) {
                 return false;
             }
             return versions.getOrDefault(tenant, Map.of()).entrySet().stream()
                     .allMatch(seen -> cache.live(seen.getKey())
-                            .filter(known -> version(known).equals(seen.getValue()))
+                            .filter(known -> ObservedChanges.version(known).equals(seen.getValue()))
                             .isPresent());
         }
 

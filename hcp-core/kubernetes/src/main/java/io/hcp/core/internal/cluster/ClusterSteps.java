@@ -92,7 +92,7 @@ final class ClusterSteps {
             case ADD_MEMBERS -> etcd.addMembers();
             case RECOVER_DATASTORE -> etcd.recover();
             case VERIFY -> restoring().verify();
-            case MARK_RESTORING -> restoring().record();
+            case MARK_RESTORING -> markRestoring();
             case TAKE_OVER -> restoring().takeOver(credentials);
             case CLEAR_DATASTORE -> clearDatastore();
             case SEED_DATASTORE -> restoring().seed(step.objects(), step.desired(), applying);
@@ -102,6 +102,12 @@ final class ClusterSteps {
 
     private RestoreSteps restoring() {
         return new RestoreSteps(cache, cluster, time, lease, approved, planned);
+    }
+
+    private String markRestoring() {
+        String marked = restoring().record();
+        forgetNote();
+        return marked;
     }
 
     /** The data is deleted only once the image of etcd is there: without it the snapshot could not be restored. */

@@ -114,6 +114,7 @@ final class ClusterTenant implements BuiltInTenant {
     }
 
     private PlannedWork plan(PlanKind kind, TenantControlPlane wanted, Found found, boolean isChange) {
+        long changes = cache.changes().count();
         TenantManifests manifests = new TenantManifests(cache, cluster, time);
         if (isChange) {
             new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
@@ -131,8 +132,10 @@ final class ClusterTenant implements BuiltInTenant {
         }
         Optional<DesiredObjects> desired = desired(wanted, found, observed, isChange);
         List<ClusterObject> objects = desired.map(DesiredObjects::all).orElse(List.of());
-        return ClusterPlanner.apply(
+        PlannedWork work = ClusterPlanner.apply(
                 kind, wanted, desired, observed.withAdmitted(cache.drift().between(objects, observed.live())));
+        cache.changes().planned(work.plan().digest(), changes);
+        return work;
     }
 
     private Optional<DesiredObjects> desired(
@@ -259,6 +262,7 @@ final class ClusterTenant implements BuiltInTenant {
 
     @Override
     public void begins(PlannedWork planned) {
+        cache.changes().begun(planned.plan().digest());
         cache.journal().carryingOut(planned.plan().wanted());
     }
 

@@ -63,7 +63,12 @@ final class RestoreSteps {
                     throw approved.changed();
                 }
                 return OwnObject.with(
-                        object, restoration.begun(isNew ? fresh : found.record().withSpec(wanted), isNew));
+                        object,
+                        restoration.begun(
+                                isNew
+                                        ? fresh
+                                        : found.record(cache.clusterAuthority()).withSpec(wanted),
+                                isNew));
             });
         }
         cache.stores().tenants().enter(lease, wanted);

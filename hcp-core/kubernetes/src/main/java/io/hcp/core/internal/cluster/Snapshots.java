@@ -103,7 +103,8 @@ record Snapshots(TenantCache cache, UnderCluster cluster, Time time, RandomGener
 
     /** The description to restore to. A copy has an address of its own: the original may still be there. */
     TenantControlPlane wanted(Restoration restoration, Found found) {
-        Optional<TenantRecord> known = found.own().map(OwnObject::record);
+        Optional<TenantRecord> known = found.record()
+                .filter(record -> found.own().isPresent() || record.restoring().isPresent());
         known.ifPresent(own -> restoration.requireFits(own, secrets(own)));
         TenantControlPlane wanted = restoration.wanted(cache.names().tenant(), known);
         boolean copy =

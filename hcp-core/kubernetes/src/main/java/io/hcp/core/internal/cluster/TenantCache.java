@@ -42,6 +42,7 @@ final class TenantCache {
     private final ClusterJournal journal;
     private final FailedChanges failedChanges;
     private final ProbeResults visited = new ProbeResults();
+    private final ObservedChanges changes = new ObservedChanges();
     private final AdmittedDrift drift;
     private final Clock clock;
     private final IssuingClock issuing;
@@ -109,6 +110,10 @@ final class TenantCache {
 
     AdmittedDrift drift() {
         return drift;
+    }
+
+    ObservedChanges changes() {
+        return changes;
     }
 
     ProbeResults visited() {
@@ -325,6 +330,7 @@ final class TenantCache {
     /** Remembers all that is there now, and nothing that was there before. */
     synchronized void seen(Collection<ClusterObject> objects) {
         forgetOthers();
+        changes.compare(objects, live);
         live.clear();
         replicas = List.of();
         objects.forEach(object -> live.put(object.id(), object));

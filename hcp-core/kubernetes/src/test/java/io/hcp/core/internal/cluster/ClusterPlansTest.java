@@ -24,6 +24,7 @@ import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
 import io.hcp.core.internal.cluster.plan.TenantContent;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.spec.ClusterDefaults;
@@ -420,7 +421,8 @@ class ClusterPlansTest {
                 TenantContent.WELL,
                 Optional.of(part),
                 false,
-                Map.of());
+                Map.of(),
+                Served.UNKNOWN);
     }
 
     @Test

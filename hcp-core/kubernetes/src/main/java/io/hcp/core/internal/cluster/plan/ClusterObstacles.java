@@ -125,8 +125,10 @@ record ClusterObstacles(TenantControlPlane wanted, ObservedClusterTenant observe
                 .map(part -> part.occupied(wanted.name()));
     }
 
+    /** A tenant that was retained in the middle of a restore can only come back by another one. */
     private Optional<Obstacle> retained() {
         return observed.retained()
+                .filter(id -> observed.record().flatMap(TenantRecord::restoring).isEmpty())
                 .filter(id -> wanted.dataStore().name().isPresent()
                         || !observed.volumes().isEmpty())
                 .map(id -> new Obstacle(
