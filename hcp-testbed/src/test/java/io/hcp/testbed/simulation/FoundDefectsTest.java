@@ -163,4 +163,21 @@ class FoundDefectsTest {
                                 "4014,THREE_MEMBERS,RETAIN,KUBECTL_SNAPSHOT:2212:20000,RESTORE:1709:8000,KUBECTL_DELETE_TENANT:2195:8000"))
                 .contains("remedy: restore a snapshot");
     }
+
+    @Test
+    void volume_deletedBetweenThePlanAndTheStartOfEtcd_noEmptyOneIsFounded() {
+        assertThat(
+                        run(
+                                "4527,ONE_MEMBER,SNAPSHOT,KUBECTL_EDIT_OBJECT:7230:1000,APPLY:536:300,KUBECTL_DELETE_CLAIM:2485:3000"))
+                .contains("all volumes lost");
+    }
+
+    @Test
+    void requestedRestore_cancelledByADeletion_doesNotCreateTheTenantAgain() {
+        assertThat(
+                        run(
+                                "4558,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:5291:3000,KUBECTL_RESTORE:3357:21000,DELETE:8682:60000"))
+                .contains("KUBECTL_RESTORE TenantOperation")
+                .doesNotContain("remedy");
+    }
 }

@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.DesiredObjects;
@@ -28,6 +30,12 @@ record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, Serv
      */
     String start(int wanted, boolean isNew, DesiredObjects desired, IntFunction<EtcdObjects> drawn) {
         List<ClusterObject> claims = isNew ? List.of() : cache.claims();
+        if (claims.isEmpty() && !isNew && hasServed()) {
+            throw new HcpException(
+                    ErrorKind.CONFLICT,
+                    "the volumes of tenant \"" + cache.names().tenant() + "\" were deleted meanwhile",
+                    "make the same call again, which says what can be done");
+        }
         List<ClusterObject> objects = new ArrayList<>(desired.datastore());
         int members = claims.isEmpty()
                 ? wanted
@@ -43,6 +51,11 @@ record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, Serv
         }
         objects.forEach(applying::apply);
         return objects.stream().map(ClusterObject::id).collect(Collectors.joining(", "));
+    }
+
+    private boolean hasServed() {
+        return Served.of(cache.clusterAuthority()) == Served.YES
+                || cache.resource().present().filter(OwnObject::isBootstrapped).isPresent();
     }
 
     /** The volumes of such a tenant may exist although no member has ever started. */

@@ -4,6 +4,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.UserIds;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import java.util.Optional;
 

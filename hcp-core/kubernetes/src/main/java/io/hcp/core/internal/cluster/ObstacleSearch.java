@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import java.util.List;
 import java.util.Optional;

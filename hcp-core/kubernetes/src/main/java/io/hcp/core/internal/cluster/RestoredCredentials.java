@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.cluster.access.AcceptedCredentials;
+import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import java.util.List;
 import java.util.Map;

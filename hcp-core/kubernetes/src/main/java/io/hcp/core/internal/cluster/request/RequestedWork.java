@@ -155,6 +155,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
                 .filter(start -> isRestoredSince(request.tenant(), start))
                 .isPresent();
         if (!done) {
+            new RestoreTarget(cluster, lease).require(request);
             Optional<String> moment = request.asked("restore", "moment");
             if (moment.isPresent()) {
                 await(

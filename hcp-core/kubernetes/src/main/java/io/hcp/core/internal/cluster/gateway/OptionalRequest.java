@@ -1,15 +1,21 @@
-package io.hcp.core.internal.cluster;
+package io.hcp.core.internal.cluster.gateway;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import java.util.function.Supplier;
 
 /** Requests that roles may not allow: those that an earlier version has installed, and those of the user's own. */
-final class OptionalRequest {
+public final class OptionalRequest {
     private OptionalRequest() {}
 
-    /** Returns what a request does; if it is not allowed, the other value. */
-    static <T> T orElse(T otherwise, Supplier<T> request) {
+    /**
+     * Sends a request.
+     *
+     * @param otherwise the result if it is not allowed
+     * @param request what to send
+     * @return its result
+     */
+    public static <T> T orElse(T otherwise, Supplier<T> request) {
         try {
             return request.get();
         } catch (HcpException e) {
