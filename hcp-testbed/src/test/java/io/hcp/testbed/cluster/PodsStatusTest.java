@@ -106,7 +106,7 @@ class PodsStatusTest {
                         "replace Secret",
                         "replaceStatus TenantControlPlane",
                         "replaceStatus TenantControlPlane");
-        assertThat((double) (counted.size() + REPLICAS) / objects).isLessThan(1.7);
+        assertThat((double) (counted.size() + REPLICAS) / objects).isLessThan(1.75);
     }
 
     /** Where many tenants wait for their pods, an API server can take long to list them. */

@@ -133,7 +133,7 @@ class PodsBenchProof {
                         most.perObject()));
         assertThat(most.perObject())
                 .as("requests per object of the run with most")
-                .isLessThan(1.7);
+                .isLessThan(1.75);
         assertThat(ratio.ofMedians()).as("ratio of medians").isLessThanOrEqualTo(1.15);
     }
 

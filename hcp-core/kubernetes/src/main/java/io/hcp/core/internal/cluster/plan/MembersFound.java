@@ -29,9 +29,10 @@ record MembersFound(ClusterObject set) {
                 .anyMatch(ordinal -> ordinal >= number(set) && ordinal < described);
     }
 
-    /** Whether no member is ready, or one is being made to go on without the others. */
+    /** Whether no member is ready, or a recovery may be under way: one goes on alone, or others join it. */
     boolean mayNeedRecovery() {
         return set.number("status", "readyReplicas") <= 0
+                || isJoining()
                 || set.object("spec", "template").toString().contains(EtcdObjects.FORCED);
     }
 

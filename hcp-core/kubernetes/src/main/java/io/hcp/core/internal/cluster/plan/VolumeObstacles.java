@@ -55,8 +55,11 @@ record VolumeObstacles(TenantControlPlane wanted, ObservedClusterTenant observed
         boolean trusted = observed.members(wanted.name())
                 .filter(members -> members.isJoining() || members.areReady())
                 .isPresent();
+        // Further claims of a tenant with one member are left of a StatefulSet that somebody scaled up.
+        boolean single = PodTopology.members(wanted) == 1
+                && volumes().kept().stream().anyMatch(claim -> VolumeClaims.ordinal(claim) == 0);
         return !trusted
-                && PodTopology.members(wanted) > 1
+                && !single
                 && volumes().lackQuorum()
                 && volumes().survivor().isEmpty();
     }
