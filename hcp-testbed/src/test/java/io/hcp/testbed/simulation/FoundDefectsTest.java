@@ -180,4 +180,12 @@ class FoundDefectsTest {
                 .contains("KUBECTL_RESTORE TenantOperation")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    void requestedRestore_thatCreatedTheTenantAndWasCancelledByADeletion_isNotRetried() {
+        assertThat(
+                        run(
+                                "1,SHARED,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,APPLY:4365:1000,KUBECTL_RESTORE:6115:0,SET_CLOCK:6899:300,DELETE_BY_PLAN:4664:8000,FAULT:1299:20000,DELETE_BY_PLAN:4986:8000,SUSPEND:3478:3000,DELETE:5011:3000"))
+                .contains("KUBECTL_RESTORE TenantOperation");
+    }
 }

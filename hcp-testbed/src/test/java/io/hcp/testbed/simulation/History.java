@@ -19,6 +19,9 @@ record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) 
     private static final int STEPS = 12;
     private static final List<Integer> PAUSES = List.of(0, 0, 300, 1_000, 3_000, 8_000, 20_000, 60_000);
 
+    /** Without it, most restores would have no snapshot. */
+    private static final Step FIRST_SNAPSHOT = new Step(Action.KUBECTL_SNAPSHOT, 0, 8_000);
+
     enum Store {
         ONE_MEMBER,
         THREE_MEMBERS,
@@ -78,11 +81,15 @@ record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) 
         Random random = new Random(new SplittableRandom(seed).nextLong());
         List<Action> actions = new ArrayList<>(List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT));
         Stream.of(Action.values()).filter(any -> random.nextInt(3) == 0).forEach(actions::add);
+        boolean restores = actions.contains(Action.RESTORE) || actions.contains(Action.KUBECTL_RESTORE);
         return new History(
                 seed,
                 oneOf(List.of(Store.values()), random),
                 oneOf(List.of(DeletionPolicy.values()), random),
-                Stream.generate(() -> new Step(oneOf(actions, random), random.nextInt(10_000), oneOf(PAUSES, random)))
+                Stream.concat(
+                                Stream.of(FIRST_SNAPSHOT).filter(any -> restores),
+                                Stream.generate(() -> new Step(
+                                        oneOf(actions, random), random.nextInt(10_000), oneOf(PAUSES, random))))
                         .limit(STEPS)
                         .toList());
     }

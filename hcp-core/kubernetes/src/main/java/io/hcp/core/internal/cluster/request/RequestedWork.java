@@ -155,15 +155,16 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
                 .filter(start -> isRestoredSince(request.tenant(), start))
                 .isPresent();
         if (!done) {
-            new RestoreTarget(cluster, lease).require(request);
+            boolean creates = !new RestoreTarget(cluster, lease).require(request);
             Optional<String> moment = request.asked("restore", "moment");
             if (moment.isPresent()) {
                 await(
                         request,
                         calls.restore(request.tenant(), Instant.parse(moment.get()), () -> requireAsked(request)),
-                        begun);
+                        begun,
+                        creates);
             } else {
-                restoreSnapshot(request, begun);
+                restoreSnapshot(request, begun, creates);
             }
         }
         String end = cluster.serverTime(time.instant()).toString();
@@ -194,7 +195,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
     }
 
     /** Nobody deletes the snapshot meanwhile: who does that has to have its Lease. */
-    private void restoreSnapshot(Request request, Consumer<Operation> begun) {
+    private void restoreSnapshot(Request request, Consumer<Operation> begun, boolean creates) {
         String name = request.asked("restore", "snapshot").orElse("");
         String secret = request.asked("restore", "identity", "secretName").orElse("");
         ClusterObject unused = taken(name); // whoever still takes it has the Lease: this says so
@@ -204,7 +205,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
             ClusterObject snapshot = taken(name);
             String file = snapshot.text("status", "file").orElseThrow();
             Optional<String> digest = snapshot.text("status", "digest");
-            await(request, calls.restore(request.tenant(), file, identity, digest), begun);
+            await(request, calls.restore(request.tenant(), file, identity, digest), begun, creates);
         } finally {
             kept.close();
         }
@@ -225,7 +226,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
      * That it has begun is noted from now on, when nobody else restores the tenant any more: whoever did so before did not do what
      * is asked for here.
      */
-    private void await(Request request, Operation work, Consumer<Operation> begun) {
+    private void await(Request request, Operation work, Consumer<Operation> begun, boolean creates) {
         begun.accept(work);
         boolean asked = false;
         try {
@@ -236,6 +237,9 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
             if (!asked) {
                 work.cancel();
             }
+        }
+        if (creates) {
+            new RestoreTarget(cluster, lease).recordWhenCreated(request, work);
         }
         Operation unused = work.await(LONGEST);
     }

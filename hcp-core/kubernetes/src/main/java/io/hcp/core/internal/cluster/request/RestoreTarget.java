@@ -1,21 +1,25 @@
 package io.hcp.core.internal.cluster.request;
 
+import io.hcp.api.Operation;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.progress.OperationState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.gateway.Lease;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The tenant that a TenantOperation has begun to restore. A restore creates a missing tenant, so its retry would undo a deletion. */
 record RestoreTarget(UnderCluster cluster, Lease lease) {
+    private static final Duration LOOK = Duration.ofSeconds(2);
     private static final String UID = "hcp.io/tenant-uid";
 
-    /** Throws if the tenant was deleted since the first attempt; otherwise records it, if it exists and the roles allow that. */
-    void require(Request request) {
+    /** Throws if the tenant was deleted since the first attempt; otherwise records it, if it exists and the roles allow that. Returns whether it exists. */
+    boolean require(Request request) {
         Optional<String> present =
                 cluster.objects().get(Kind.TENANT, request.tenant()).flatMap(ClusterObject::uid);
         Optional<String> recorded = request.object().annotation(UID);
@@ -26,11 +30,29 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
                     "to restore it all the same, create a TenantOperation of another name");
         }
         if (!recorded.equals(present)) {
-            boolean unused = OptionalRequest.orElse(false, () -> ConflictRetry.run(() -> record(request, present)));
+            record(request, present);
+        }
+        return present.isPresent();
+    }
+
+    /** Records the tenant as soon as a restore has created it. */
+    void recordWhenCreated(Request request, Operation restore) {
+        Optional<String> uid = Optional.empty();
+        while (uid.isEmpty() && restore.report().state() == OperationState.RUNNING) {
+            uid = cluster.objects()
+                    .await(Kind.TENANT, request.tenant(), Optional.empty(), LOOK, Optional::isPresent)
+                    .flatMap(ClusterObject::uid);
+        }
+        if (uid.isPresent()) {
+            record(request, uid);
         }
     }
 
-    private boolean record(Request request, Optional<String> uid) {
+    private void record(Request request, Optional<String> uid) {
+        boolean unused = OptionalRequest.orElse(false, () -> ConflictRetry.run(() -> annotate(request, uid)));
+    }
+
+    private boolean annotate(Request request, Optional<String> uid) {
         return cluster.objects()
                 .get(Kind.OPERATION, request.object().name())
                 .filter(found -> request.isSame(new Request(found)))
