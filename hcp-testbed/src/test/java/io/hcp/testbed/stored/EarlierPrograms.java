@@ -13,7 +13,9 @@ import javax.tools.ToolProvider;
 
 /** The programs that the first version came with, and those in its documents, unchanged. */
 final class EarlierPrograms {
-    private static final Path SOURCES = Path.of("src/test/resources/io/hcp/testbed/stored/format-1/programs");
+    private static final Path SOURCES = Path.of(
+            System.getProperty("hcp.top", ".."),
+            "hcp-testbed/src/test/resources/io/hcp/testbed/stored/format-1/programs");
 
     private EarlierPrograms() {}
 
