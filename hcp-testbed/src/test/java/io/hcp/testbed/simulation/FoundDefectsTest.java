@@ -188,4 +188,11 @@ class FoundDefectsTest {
                                 "1,SHARED,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,APPLY:4365:1000,KUBECTL_RESTORE:6115:0,SET_CLOCK:6899:300,DELETE_BY_PLAN:4664:8000,FAULT:1299:20000,DELETE_BY_PLAN:4986:8000,SUSPEND:3478:3000,DELETE:5011:3000"))
                 .contains("KUBECTL_RESTORE TenantOperation");
     }
+
+    @Test
+    void lastSnapshot_etcdScaledToZero_isTaken() {
+        assertThat(run("20041,THREE_MEMBERS,SNAPSHOT,KUBECTL_DELETE_TENANT:2586:0,KUBECTL_EDIT_OBJECT:9310:20000"))
+                .contains("StatefulSet acme-etcd")
+                .doesNotContain("remedy");
+    }
 }

@@ -32,15 +32,17 @@ record RevivedEtcd(TenantCache cache, UnderCluster cluster, Time time, Lease lea
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** Does nothing if the tenant's StatefulSet is there, or if the tenant has no etcd of its own. */
+    /** Does nothing if the tenant's StatefulSet has members, or if the tenant has no etcd of its own. */
     void ensure(TenantRecord tenant) {
         if (tenant.spec().dataStore().name().isPresent()) {
             return;
         }
         Optional<ClusterObject> present =
                 cluster.objects().get(Kind.STATEFUL_SET, cache.names().etcd());
-        Optional<ClusterObject> staying = present.filter(set -> !set.isDeleting());
+        Optional<ClusterObject> staying =
+                present.filter(set -> !set.isDeleting() && set.number("spec", "replicas") > 0);
         if (staying.isEmpty()) {
+            present.filter(set -> !set.isDeleting()).ifPresent(scaledDown -> cache.delete(lease, scaledDown));
             present.ifPresent(set -> cluster.objects().awaitEnd(set, LIMIT));
             awaitQuorum(start(tenant), tenant);
         } else if (staying.get().objects("metadata", "ownerReferences").isEmpty()) {
