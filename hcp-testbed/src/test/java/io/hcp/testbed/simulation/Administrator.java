@@ -5,6 +5,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.form.DataStoreForm;
 import io.hcp.core.internal.spec.form.TenantForm;
@@ -39,6 +40,20 @@ record Administrator(UnderWorld world) {
     void deleteWithPod(String claim) {
         world.destroy(Kind.VOLUME_CLAIM + " " + claim);
         world.destroy(Kind.POD + " " + claim.substring("data-".length()));
+    }
+
+    /** Moves the PersistentVolume of a deleted claim to a new claim of the same name. */
+    void rebindVolume(ClusterObject claim) {
+        deleteWithPod(claim.name());
+        if (!world.objects().containsKey(claim.id())) {
+            restore(claim.with(null, "metadata", "deletionTimestamp"), true);
+        }
+        world.restoreVolume(
+                claim.uid().orElseThrow(), world.objects().get(claim.id()).uid().orElseThrow());
+    }
+
+    void adoptVolumes(ClusterObject tenant) {
+        write((objects, lease) -> objects.replaceStatus(lease, OwnObject.withoutVolumes(tenant)));
     }
 
     void create(Kind kind, String name, Map<String, Object> spec) {

@@ -6,7 +6,7 @@ import static io.hcp.testbed.simulation.Platform.NAME;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.testbed.fake.UnderWorld;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -103,24 +103,18 @@ final class Commands {
         }
         ClusterObject object = found.get();
         DeletionPropagation mode = History.oneOf(List.of(DeletionPropagation.values()), choice);
-        if (isIrreplaceable(object)) {
+        if (SecretTexts.isIrreplaceable(object)) {
             deletedKeys.put(object.id(), object);
         }
         world.destroy(object.id(), mode);
         return object.id() + " " + mode;
     }
 
-    private static boolean isIrreplaceable(ClusterObject object) {
-        return object.label(ObjectMetadata.COMPONENT_LABEL)
-                .filter(ObjectMetadata::isIrreplaceable)
-                .isPresent();
-    }
-
     /** Scales a workload to zero, or empties a Secret that the API server lets people edit. */
     String editObject(Random choice) {
         Kind kind = History.oneOf(List.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.SECRET), choice);
         return ofTenant(kind, choice)
-                .filter(object -> !isIrreplaceable(object))
+                .filter(object -> !SecretTexts.isIrreplaceable(object))
                 .map(object -> {
                     administrator.update(
                             kind.equals(Kind.SECRET) ? object.with(null, "data") : object.with(0L, "spec", "replicas"));

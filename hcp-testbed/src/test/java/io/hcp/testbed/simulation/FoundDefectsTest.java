@@ -195,4 +195,32 @@ class FoundDefectsTest {
                 .contains("StatefulSet acme-etcd")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    @Tag("remedy")
+    void retention_emptyClaimWasDeleted_isNotBlocked() {
+        assertThat(
+                        run(
+                                "3078,THREE_MEMBERS,SNAPSHOT,LOSE_VOLUME:8453:3000,LOSE_VOLUME:6170:3000,KUBECTL_DELETE_TENANT:5190:60000,KUBECTL_DELETE_CLAIM:1118:0"))
+                .contains("remedy: retain instead")
+                .doesNotContain("leave a snapshot");
+    }
+
+    @Test
+    @Tag("remedy")
+    void lastClaimWithData_deletedWithoutAQuorum_getsANewClaim() {
+        assertThat(
+                        run(
+                                "3129,THREE_MEMBERS,DELETE,KUBECTL_DELETE_CLAIM:7858:0,KUBECTL_EDIT_OBJECT:5947:300,KUBECTL_DELETE_CLAIM:5332:3000,KUBECTL_DELETE_CLAIM:6084:3000"))
+                .contains("remedy: bind the volume to a new claim");
+    }
+
+    @Test
+    @Tag("remedy")
+    void retention_inTheForegroundAfterAVolumeWasLost_namesTheSurvivor() {
+        assertThat(
+                        run(
+                                "437,THREE_MEMBERS,RETAIN,LOSE_VOLUME:1264:1000,KUBECTL_DELETE_TENANT:5644:1000,LOSE_VOLUME:3080:60000"))
+                .contains("remedy: recover from a member");
+    }
 }

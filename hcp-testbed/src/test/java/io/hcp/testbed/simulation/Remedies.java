@@ -42,11 +42,19 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of("restore Secrets");
         }
 
+        if (problem.contains("bind the PersistentVolume to a new claim")
+                && model.readyMembers() == 0
+                && !deletedClaimsWithData().isEmpty()) {
+            deletedClaimsWithData().forEach(administrator::rebindVolume);
+            administrator.adoptVolumes(model.tenant().orElseThrow());
+            return Optional.of("bind the volume to a new claim");
+        }
         Optional<String> intact = claimWithData().filter(any -> model.readyMembers() == 0);
         if (survivor.find() && model.mayHaveLostData() && !tenant.isDeleting() && intact.isPresent()) {
             administrator.update(tenant.with(intact.get(), "metadata", "annotations", OwnObject.RECOVER_FROM));
             return Optional.of("recover from a member");
         }
+
         if (tenant.isDeleting() && problem.contains("deletionPolicy to Snapshot")) {
             administrator.update(tenant.with("Snapshot", "spec", "lifecycle", "deletionPolicy"));
             return Optional.of("leave a snapshot instead");
@@ -90,6 +98,13 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 && problem(tenant).contains("from a snapshot")
                 && claimWithData().isEmpty()
                 && latest().isEmpty();
+    }
+
+    private List<ClusterObject> deletedClaimsWithData() {
+        return new Administrator(world)
+                .all(Kind.VOLUME_CLAIM).stream()
+                        .filter(claim -> claim.isDeleting() && world.hasData(claim))
+                        .toList();
     }
 
     /** What the logs of the members would show. */

@@ -8,14 +8,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The histories that each build runs. {@code -Dhcp.history=TEXT} runs one that a failure has printed instead. */
 @Tag("data-safety")
-@Execution(ExecutionMode.CONCURRENT)
 class SimulationTest {
     private static final int HISTORIES = 60;
 

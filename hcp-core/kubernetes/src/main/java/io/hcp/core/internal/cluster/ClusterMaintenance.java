@@ -244,7 +244,10 @@ final class ClusterMaintenance implements MaintainedBackend {
             }
             if (before == null) {
                 mine.put(object.name(), isMine(object.name()));
-                follower.seen(object.name(), fresh.urgent());
+                if (fresh.memberUnready()) { // its StatefulSet may have been seen first, and be ready
+                    unsettled.add(object.name());
+                }
+                follower.seen(object.name(), fresh.urgent() || fresh.memberUnready());
             } else if (before.generation() != fresh.generation()
                     || !before.paused().equals(fresh.paused())) {
                 follower.seen(object.name(), true); // somebody waits for it

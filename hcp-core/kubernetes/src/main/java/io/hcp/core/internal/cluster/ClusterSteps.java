@@ -87,7 +87,7 @@ final class ClusterSteps {
             case WIPE -> deletion.wipe();
             case REMOVE -> deletion.remove();
             case RETAIN -> deletion.retain();
-            case RECLAIM_SPACE -> new EtcdCare(cache, cluster, time).relieve(approved.spec());
+            case RECLAIM_SPACE -> new EtcdCare(cache, cluster, time).relieve(approved.spec(), lease);
             case REPLACE_MEMBERS -> etcd.replaceMembers();
             case ADD_MEMBERS -> etcd.addMembers();
             case RECOVER_DATASTORE -> etcd.recover();

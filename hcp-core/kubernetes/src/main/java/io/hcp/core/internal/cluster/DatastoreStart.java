@@ -16,8 +16,8 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
- * Starts a tenant's own etcd, none of whose members is there. They found it only if there is no volume, or if the tenant has never served. Otherwise as many start as
- * have volumes, and the others are added to them.
+ * Starts a tenant's own etcd, none of whose members runs. They bootstrap a new cluster only if there is no volume, or if the
+ * tenant has never served. Otherwise those that have volumes start, and the others are added to them.
  */
 record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, ServerSideApply applying) {
     /**

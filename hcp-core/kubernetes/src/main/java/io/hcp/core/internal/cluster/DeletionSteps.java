@@ -79,6 +79,9 @@ record DeletionSteps(StepContext step) {
     String retain() {
         TenantRecord from = step.planned().from().orElseThrow();
         step.cache().stores().tenants().leaveData(step.lease(), step.approved().wanted());
+        if (!step.isPlanned(ClusterTask.STOP_DATASTORE) && !step.isPlanned(ClusterTask.EXCLUDE)) {
+            removal().recordEmptyVolumes();
+        }
         return removal().retain(from);
     }
 

@@ -201,8 +201,13 @@ final class Diagnosis {
         return quorum
                 ? " (if its volume has lost its data, replace the member by a copy of the others: kubectl delete --wait=false pvc/%s pod/%s)"
                         .formatted(names.claim(pod.name()), pod.name())
-                : (" (if volumes have lost their data, restore the tenant from a snapshot; or, if one of several still has it, keep"
-                                + " that one and delete the others: kubectl annotate tcp %s %s=CLAIM)")
-                        .formatted(names.tenant(), OwnObject.RECOVER_FROM);
+                : ifVolumesAreLost(names.tenant());
+    }
+
+    /** The end of a remedy for an etcd without a quorum. */
+    static String ifVolumesAreLost(String tenant) {
+        return (" (if volumes have lost their data, restore the tenant from a snapshot; or, if one of several still has it, keep"
+                        + " that one and delete the others: kubectl annotate tcp %s %s=CLAIM)")
+                .formatted(tenant, OwnObject.RECOVER_FROM);
     }
 }

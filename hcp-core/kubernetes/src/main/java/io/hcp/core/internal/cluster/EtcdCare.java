@@ -10,6 +10,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.datastore.EtcdSpace;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.EtcdQuota;
 import io.hcp.core.internal.time.Time;
 import java.util.List;
@@ -77,14 +78,14 @@ record EtcdCare(TenantCache cache, UnderCluster cluster, Time time) {
     }
 
     /** Makes room, if that can help, and tells how it is then; returns what shows it. */
-    String relieve(TenantControlPlane tenant) {
+    String relieve(TenantControlPlane tenant, Lease lease) {
         Optional<EtcdSpaceReport> found = cache.visited().space().filter(EtcdSpaceReport::isDue);
         if (found.isEmpty()) {
             return "there is enough by now";
         }
         EtcdSpaceReport space = found.get();
         if (space.isToBeRelieved()) {
-            space = space.relieved(new TenantEtcd(cache, cluster, time)
+            space = space.relieved(new TenantEtcd(cache, cluster, time, lease)
                     .all((etcd, members) -> EtcdSpace.relieve(etcd, members, quota(tenant), time)));
         }
         Condition condition = space.condition();

@@ -51,7 +51,7 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
     String replace(List<String> claims, EtcdObjects drawn, DesiredObjects desired) {
         List<String> replaced = new ArrayList<>();
         for (String claim : claims) {
-            String member = claim.substring(cache.names().claim("").length());
+            String member = cache.names().memberOf(claim);
             if (!awaitReady(member, PATIENCE) || !isVoting(member)) {
                 join(member, drawn);
                 replaced.add(member);
@@ -74,8 +74,7 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
         Set<String> kept = kept();
         if (kept.size() == 1 && members() == 2) { // the plan cannot know whether the second one had a vote
 
-            requireSurvivor(
-                    kept.iterator().next().substring(cache.names().claim("").length()));
+            requireSurvivor(cache.names().memberOf(kept.iterator().next()));
         }
         List<String> added = new ArrayList<>();
         for (int number = 0; number < wanted; number++) {

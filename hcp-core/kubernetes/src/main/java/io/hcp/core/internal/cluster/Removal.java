@@ -103,12 +103,16 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
      */
     String stopDatastore(boolean retain, boolean alone) {
         List<ClusterObject> claims = retain ? cache.claims() : List.of();
-        List<String> deleted = VolumeClaims.of(claims, List.of()).deleted();
+        List<ClusterObject> empty = emptyClaims(claims);
+        List<String> deleted = claims.stream()
+                .filter(claim -> claim.isDeleting() && !empty.contains(claim))
+                .map(ClusterObject::name)
+                .toList();
         if (!deleted.isEmpty()) {
             throw VolumeClaims.deleted(cache.names().tenant(), deleted).asException();
         }
         if (retain) {
-            noteEmptyVolumes(claims);
+            recordEmptyVolumes(empty);
         }
         if (alone) {
             deleteBudgets(Map.of());
@@ -121,16 +125,28 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
         return "no pod is left";
     }
 
-    /** The tenant's status, which tells them apart from the others, goes with the tenant. A member that is ready has copied the data. */
-    private void noteEmptyVolumes(List<ClusterObject> claims) {
+    /** For a retention whose StatefulSet is gone already, as after a deletion in the foreground. */
+    void recordEmptyVolumes() {
+        if (!notedVolumes().isEmpty()) {
+            recordEmptyVolumes(emptyClaims(cache.claims()));
+        }
+    }
+
+    /** The claims that replaced lost ones. A member that is ready has copied the data. */
+    private List<ClusterObject> emptyClaims(List<ClusterObject> claims) {
         List<String> renewed = VolumeClaims.of(claims, notedVolumes()).renewed();
         Set<String> ready = renewed.isEmpty()
                 ? Set.of()
                 : Members.readyClaims(cache.names(), cluster.objects().list(Kind.POD, Members.labels(cache.names())));
-        List<String> empty = claims.stream()
+        return claims.stream()
                 .filter(claim -> renewed.contains(claim.name()) && !ready.contains(claim.name()))
-                .flatMap(claim -> claim.uid().stream())
                 .toList();
+    }
+
+    /** The status, which tells empty claims from the others, is deleted with the tenant. */
+    private void recordEmptyVolumes(List<ClusterObject> claims) {
+        List<String> empty =
+                claims.stream().flatMap(claim -> claim.uid().stream()).toList();
         cache.clusterAuthority()
                 .filter(authority -> !OwnObject.emptyVolumes(authority).equals(empty))
                 .ifPresent(authority ->
@@ -205,9 +221,7 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
     }
 
     private static boolean isReplaceable(ClusterObject secret) {
-        return secret.label(ObjectMetadata.COMPONENT_LABEL)
-                .filter(component -> !ObjectMetadata.isIrreplaceable(component))
-                .isPresent();
+        return secret.label(ObjectMetadata.COMPONENT_LABEL).isPresent() && !SecretTexts.isIrreplaceable(secret);
     }
 
     /**
@@ -245,9 +259,7 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
                 .orElseGet(() -> from.spec().tenantId().orElseThrow());
         // What is kept is told by what it is: a record that names the keys may be lost.
         cluster.objects().list(Kind.SECRET, cache.labels()).stream()
-                .filter(secret -> secret.label(ObjectMetadata.COMPONENT_LABEL)
-                        .filter(ObjectMetadata::isIrreplaceable)
-                        .isEmpty())
+                .filter(secret -> !SecretTexts.isIrreplaceable(secret))
                 .forEach(secret -> cache.delete(lease, secret));
         deleteFound(List.of(), Kind.SERVICE);
         deleteAll(Kind.SERVICE_ACCOUNT);
@@ -263,10 +275,7 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
     /** Whether the Secret is gone on which retained data is recorded, while other authorities or keys are there. */
     static boolean lacksClusterAuthority(SecretTexts secrets) {
         return !secrets.secrets().containsKey(secrets.names().authority(Authority.CLUSTER))
-                && secrets.secrets().values().stream()
-                        .anyMatch(secret -> secret.label(ObjectMetadata.COMPONENT_LABEL)
-                                .filter(ObjectMetadata::isIrreplaceable)
-                                .isPresent());
+                && secrets.secrets().values().stream().anyMatch(SecretTexts::isIrreplaceable);
     }
 
     /** Notes whose data it is, and returns the id; a description that was never carried out does not replace a note. */

@@ -28,9 +28,8 @@ record SurvivingMember(
      * @param drawn etcd with a number of members
      */
     String isolate(String claim, int wanted, IntFunction<EtcdObjects> drawn) {
-        String survivor = claim.substring(cache.names().claim("").length());
-        int number = Integer.parseInt(survivor.substring(survivor.lastIndexOf('-') + 1));
-        EtcdObjects etcd = drawn.apply(number + 1);
+        String survivor = cache.names().memberOf(claim);
+        EtcdObjects etcd = drawn.apply(VolumeClaims.ordinal(claim) + 1);
         new DatastoreStart(cache, cluster, lease, applying).note(cache.claims()); // a retained tenant's were forgotten
         boolean othersAreEmpty = lacksQuorum(wanted);
         if (!members.isReady(survivor) && (othersAreEmpty || (wanted > 1 && isNoneReady()))) {

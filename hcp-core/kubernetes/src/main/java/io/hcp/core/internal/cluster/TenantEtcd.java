@@ -118,7 +118,8 @@ record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time, ClusterDat
         return new HcpException(
                 ErrorKind.IO,
                 "no member of the etcd of tenant \"" + cache.names().tenant() + "\" is ready",
-                "see why with status(), then make the same call again");
+                "see why with status(), then make the same call again"
+                        + Diagnosis.ifVolumesAreLost(cache.names().tenant()));
     }
 
     /** It lets everybody do everything whose certificate its authority signed. Its members answer to the name localhost, too. */

@@ -4,6 +4,7 @@ import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.pki.Authority;
 import io.hcp.pki.PkiTexts;
@@ -194,5 +195,12 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
         String field = what.equals("crt") ? "client-certificate-data" : "client-key-data";
         Matcher found = Pattern.compile(field + ": \"([^\"]*)\"").matcher(kubeconfig);
         return found.find() ? decoded(found.group(1)) : Optional.empty();
+    }
+
+    /** Whether the Secret holds an authority or a key, which cannot be created again. */
+    public static boolean isIrreplaceable(ClusterObject secret) {
+        return secret.label(ObjectMetadata.COMPONENT_LABEL)
+                .filter(ObjectMetadata::isIrreplaceable)
+                .isPresent();
     }
 }

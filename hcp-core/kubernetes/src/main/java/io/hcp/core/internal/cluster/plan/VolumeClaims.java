@@ -77,7 +77,9 @@ public record VolumeClaims(
                 "take a snapshot of the tenant and restore the tenant from it, which gives it new volumes. Until then leave these"
                         + " members alone, since nobody can take the deletion back, and set reclaim policy Retain on their"
                         + " PersistentVolumes, which then keep the data even if a member ends. If the tenant is being deleted already, set"
-                        + " spec.lifecycle.deletionPolicy to Snapshot, with a snapshotRecipient");
+                        + " spec.lifecycle.deletionPolicy to Snapshot, with a snapshotRecipient. If etcd has no quorum for a snapshot: set that"
+                        + " reclaim policy, delete the pod, bind the PersistentVolume to a new claim of the same name, and "
+                        + adoption(tenant));
     }
 
     /**
@@ -135,8 +137,7 @@ public record VolumeClaims(
                 .toList();
     }
 
-    /** Whether so many were made anew, or are gone, that the members which have their data cannot agree on anything. No etcd has two
-     * members for good: the second one may have been without a vote. */
+    /** Whether too few members have their data for a quorum. The second of two may have been a learner. */
     boolean lackQuorum() {
         return members() > 1 && !(members() == 2 && noted.size() == 1) && lackQuorum(members());
     }
@@ -165,7 +166,8 @@ public record VolumeClaims(
         return uids.keySet().stream().mapToInt(name -> ordinal(name) + 1).max().orElse(0);
     }
 
-    static int ordinal(String claim) {
+    /** Returns the ordinal of the member that a claim is for. */
+    public static int ordinal(String claim) {
         return Integer.parseInt(claim.substring(claim.lastIndexOf('-') + 1));
     }
 

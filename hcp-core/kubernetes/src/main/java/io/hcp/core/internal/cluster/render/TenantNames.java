@@ -67,6 +67,11 @@ public record TenantNames(String namespace, String tenant) {
         return Volumes.DATA + "-" + member;
     }
 
+    /** Returns the member whose volume a claim is for. */
+    public String memberOf(String claim) {
+        return claim.substring(claim("").length());
+    }
+
     /**
      * Tells whether a name is that of the claim of a member's volume.
      *

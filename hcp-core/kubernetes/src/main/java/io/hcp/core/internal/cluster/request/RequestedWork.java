@@ -239,7 +239,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
             }
         }
         if (creates) {
-            new RestoreTarget(cluster, lease).recordWhenCreated(request, work);
+            new RestoreTarget(cluster, lease).recordWhenCreated(request, work, time);
         }
         Operation unused = work.await(LONGEST);
     }

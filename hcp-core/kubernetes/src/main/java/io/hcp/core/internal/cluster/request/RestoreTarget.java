@@ -10,6 +10,7 @@ import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final String UID = "hcp.io/tenant-uid";
 
-    /** Throws if the tenant was deleted since the first attempt; otherwise records it, if it exists and the roles allow that. Returns whether it exists. */
+    /** Throws if the tenant was deleted since the first attempt. Otherwise records it, and returns whether it exists. */
     boolean require(Request request) {
         Optional<String> present =
                 cluster.objects().get(Kind.TENANT, request.tenant()).flatMap(ClusterObject::uid);
@@ -35,16 +36,23 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
         return present.isPresent();
     }
 
-    /** Records the tenant as soon as a restore has created it. */
-    void recordWhenCreated(Request request, Operation restore) {
-        Optional<String> uid = Optional.empty();
-        while (uid.isEmpty() && restore.report().state() == OperationState.RUNNING) {
-            uid = cluster.objects()
-                    .await(Kind.TENANT, request.tenant(), Optional.empty(), LOOK, Optional::isPresent)
-                    .flatMap(ClusterObject::uid);
-        }
-        if (uid.isPresent()) {
-            record(request, uid);
+    /** Records the tenant as soon as a restore has created it. A request that fails is sent again while the restore runs. */
+    void recordWhenCreated(Request request, Operation restore, Time time) {
+        while (restore.report().state() == OperationState.RUNNING) {
+            try {
+                Optional<String> uid = cluster.objects()
+                        .await(Kind.TENANT, request.tenant(), Optional.empty(), LOOK, Optional::isPresent)
+                        .flatMap(ClusterObject::uid);
+                if (uid.isPresent()) {
+                    record(request, uid);
+                    return;
+                }
+            } catch (HcpException e) {
+                if (!e.retryable() || !lease.isHeld()) {
+                    throw e;
+                }
+                time.pause(LOOK);
+            }
         }
     }
 
