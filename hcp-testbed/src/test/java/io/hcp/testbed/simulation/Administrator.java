@@ -13,6 +13,7 @@ import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -48,8 +49,8 @@ record Administrator(UnderWorld world) {
         if (!world.objects().containsKey(claim.id())) {
             restore(claim.with(null, "metadata", "deletionTimestamp"), true);
         }
-        world.restoreVolume(
-                claim.uid().orElseThrow(), world.objects().get(claim.id()).uid().orElseThrow());
+        ClusterObject bound = Objects.requireNonNull(world.objects().get(claim.id()));
+        world.restoreVolume(claim.uid().orElseThrow(), bound.uid().orElseThrow());
     }
 
     void adoptVolumes(ClusterObject tenant) {

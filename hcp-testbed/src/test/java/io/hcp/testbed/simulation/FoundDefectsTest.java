@@ -223,4 +223,78 @@ class FoundDefectsTest {
                                 "437,THREE_MEMBERS,RETAIN,LOSE_VOLUME:1264:1000,KUBECTL_DELETE_TENANT:5644:1000,LOSE_VOLUME:3080:60000"))
                 .contains("remedy: recover from a member");
     }
+
+    @Test
+    void retention_onlyClaimReplacedAndDeleted_isNotBlocked() {
+        assertThat(run("8315,ONE_MEMBER,RETAIN,LOSE_VOLUME:4363:3000,KUBECTL_DELETE_CLAIM:7491:300,DELETE:3134:0"))
+                .doesNotContain("leave a snapshot");
+    }
+
+    @Test
+    @Tag("remedy")
+    void lastSnapshot_statusAndVolumeLost_isNotLeftOut() {
+        assertThat(
+                        run(
+                                "9995,ONE_MEMBER,SNAPSHOT,KUBECTL_DELETE_CLAIM:6795:300,TENANT_FROM_BACKUP:3693:8000,KUBECTL_DELETE_TENANT:6756:8000"))
+                .contains("remedy: retain instead");
+    }
+
+    @Test
+    @Tag("remedy")
+    void volume_lostBeforeARestoreHasEnded_isRecognised() {
+        assertThat(run("1116,ONE_MEMBER,DELETE,KUBECTL_SNAPSHOT:0:8000,RESTORE:4770:8000,LOSE_VOLUME:4117:1000"))
+                .contains("remedy: restore a snapshot");
+    }
+
+    @Test
+    void lastSnapshot_etcdHasNeverStarted_isTaken() {
+        assertThat(
+                        run(
+                                "7132,ONE_MEMBER,SNAPSHOT,DELETE:574:8000,LOSE_IMAGES:9528:0,KUBECTL_APPLY:1876:20000,KUBECTL_DELETE_TENANT:3901:8000"))
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    @Tag("remedy")
+    void lastSnapshot_inASharedDatastoreWithoutAKey_waitsForItsBackup() {
+        assertThat(
+                        run(
+                                "4850,POSTGRESQL,SNAPSHOT,KUBECTL_DELETE_OBJECT:3814:3000,DELETE:1281:8000,KUBECTL_RESTORE:5637:60000"))
+                .contains("remedy: restore Secrets");
+    }
+
+    @Test
+    void requestedRestore_statusLostBeforeItsEndIsRecorded_doesNotRunAgain() {
+        assertThat(
+                        run(
+                                "1449,THREE_MEMBERS,RETAIN,KUBECTL_SNAPSHOT:0:8000,KUBECTL_DELETE_DATA_STORE:2898:300,APPLY:8111:3000,SUSPEND:9381:60000,KUBECTL_RESTORE:1478:20000,APPLY:5544:0,KUBECTL_DELETE_OBJECT:9272:0,CANCEL:6295:0,REQUESTS_FROM_BACKUP:673:1000,KUBECTL_DELETE_OBJECT:967:300,SUSPEND:2688:0,FAULT:6369:300"))
+                .contains("without status");
+    }
+
+    @Test
+    @Tag("remedy")
+    void member_podReplacedWhileItJoins_getsANewClaim() {
+        assertThat(
+                        run(
+                                "4872,THREE_MEMBERS,DELETE,READ:7679:3000,FAULT:9343:8000,READ:3194:0,KUBECTL_SNAPSHOT:4771:1000,KUBECTL_COPY_NEIGHBOUR:7869:300,LOSE_VOLUME:5060:0,SNAPSHOT:3308:60000,LOSE_VOLUME:4880:0,FAULT:6289:0,TENANT_FROM_BACKUP:3565:20000,LOSE_IMAGES:323:3000,FAULT:836:0"))
+                .contains("remedy: delete an empty claim");
+    }
+
+    @Test
+    @Tag("remedy")
+    void snapshot_ofATenantThatHasNotFinishedComingBack_isTaken() {
+        assertThat(
+                        run(
+                                "7985,THREE_MEMBERS,RETAIN,KUBECTL_DELETE_TENANT:147:20000,LOSE_IMAGES:1571:3000,APPLY:4538:8000,KUBECTL_DELETE_CLAIM:7471:300,FAULT:5821:60000,KUBECTL_EDIT_OBJECT:2762:8000,KUBECTL_INVALID_EDIT:1957:300,APPLY:1976:3000,KUBECTL_APPLY:2160:3000,KUBECTL_DELETE_CLAIM:1618:20000,FAULT:83:8000,KUBECTL_INVALID_EDIT:4836:0"))
+                .contains("remedy: take a snapshot");
+    }
+
+    @Test
+    @Tag("remedy")
+    void refusal_whoseReasonGoesWhileItIsPlanned_leavesTheStatus() {
+        assertThat(
+                        run(
+                                "8992,THREE_MEMBERS,DELETE,INSPECT:1801:300,KUBECTL_APPLY:842:8000,FAULT:5606:60000,LOSE_VOLUME:2170:0,KUBECTL_DELETE_DATA_STORE:3250:300,LOSE_VOLUME:6595:0,FAULT:9129:3000,SET_CLOCK:4299:0,FAULT:8320:8000,DELETE_BY_PLAN:4458:20000,TENANT_FROM_BACKUP:5800:300,FAULT:2284:8000"))
+                .contains("remedy: recover from a member");
+    }
 }

@@ -18,7 +18,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
     private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-([-a-z0-9]+))");
     private static final Pattern LAST_SNAPSHOT =
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the last one .* delete it");
-    private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(=|: )");
+    private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(?:=|: )(data-[-a-z0-9]+)?");
 
     /** The messages of the conditions that are false. */
     static String problem(ClusterObject tenant) {
@@ -51,7 +51,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
         }
         Optional<String> intact = claimWithData().filter(any -> model.readyMembers() == 0);
         if (survivor.find() && model.mayHaveLostData() && !tenant.isDeleting() && intact.isPresent()) {
-            administrator.update(tenant.with(intact.get(), "metadata", "annotations", OwnObject.RECOVER_FROM));
+            String claim =
+                    Optional.ofNullable(survivor.group(1)).filter(this::hasData).orElseGet(intact::get);
+            administrator.update(tenant.with(claim, "metadata", "annotations", OwnObject.RECOVER_FROM));
             return Optional.of("recover from a member");
         }
 
@@ -83,9 +85,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                         return "restore a snapshot";
                     });
         }
-        Matcher claim = EMPTY_CLAIM.matcher(problem);
-        if (claim.find() && world.etcdOfMember(claim.group(2)).isEmpty()) {
-            administrator.deleteWithPod(claim.group(1));
+        Matcher empty = EMPTY_CLAIM.matcher(problem);
+        if (empty.find() && world.etcdOfMember(empty.group(2)).isEmpty()) {
+            administrator.deleteWithPod(empty.group(1));
             return Optional.of("delete an empty claim");
         }
 
@@ -105,6 +107,12 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 .all(Kind.VOLUME_CLAIM).stream()
                         .filter(claim -> claim.isDeleting() && world.hasData(claim))
                         .toList();
+    }
+
+    private boolean hasData(String claim) {
+        return Optional.ofNullable(world.objects().get(Kind.VOLUME_CLAIM + " " + claim))
+                .filter(world::hasData)
+                .isPresent();
     }
 
     /** What the logs of the members would show. */

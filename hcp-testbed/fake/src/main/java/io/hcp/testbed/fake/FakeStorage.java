@@ -34,6 +34,7 @@ final class FakeStorage implements Storage {
     private static final String RETAINED = "retained/";
     private static final String AUTHORITIES = "pki/authorities";
     private static final String KEYS = "pki/encryption/";
+    private static final String KEY_SUFFIX = ".key";
 
     private final TenantAccess access;
 
@@ -62,7 +63,8 @@ final class FakeStorage implements Storage {
         return access.read("storage.secrets", state -> {
             SortedMap<String, Octets> secrets = new TreeMap<>();
             state.authorities().ifPresent(identity -> secrets.put(AUTHORITIES, Octets.utf8(identity)));
-            state.encryptionKeys().forEach((name, identity) -> secrets.put(KEYS + name, Octets.utf8(identity)));
+            state.encryptionKeys()
+                    .forEach((name, identity) -> secrets.put(KEYS + name + KEY_SUFFIX, Octets.utf8(identity)));
             return secrets;
         });
     }
@@ -72,7 +74,7 @@ final class FakeStorage implements Storage {
         Map<String, String> keys = new TreeMap<>();
         secrets.forEach((file, identity) -> {
             if (file.startsWith(KEYS)) {
-                keys.put(file.substring(KEYS.length()), identity.text());
+                keys.put(file.substring(KEYS.length(), file.length() - KEY_SUFFIX.length()), identity.text());
             }
         });
         Optional<String> authorities =

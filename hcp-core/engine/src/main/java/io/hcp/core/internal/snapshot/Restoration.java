@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * @param head its beginning
  */
 public record Restoration(SnapshotSource source, SnapshotHead head) {
-    private static final String ENCRYPTION = "pki/encryption/";
+    static final String ENCRYPTION = "pki/encryption/";
 
     /**
      * Reads the beginning of a snapshot.

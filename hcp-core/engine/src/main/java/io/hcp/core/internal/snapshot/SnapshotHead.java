@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * What a snapshot has before the keys. Immutable and thread-safe; its text form shows no secret.
@@ -37,6 +38,26 @@ public record SnapshotHead(
     /** Copies the map. */
     public SnapshotHead {
         secrets = Collections.unmodifiableSortedMap(new TreeMap<>(secrets));
+    }
+
+    /**
+     * Checks a head that is about to be written: a snapshot without an encryption key could not be restored.
+     *
+     * @param place where the key of a name is kept
+     * @return this head
+     * @throws HcpException of kind {@code PKI_DAMAGED} if a key is missing
+     */
+    public SnapshotHead requireKeys(UnaryOperator<String> place) {
+        for (String key : tenant.encryption().keys()) {
+            if (!secrets.containsKey(Restoration.ENCRYPTION + key + ".key")) {
+                throw new HcpException(
+                        ErrorKind.PKI_DAMAGED,
+                        "no snapshot can be taken of tenant \"%s\": %s is missing or damaged"
+                                .formatted(tenant.spec().name(), place.apply(key)),
+                        "restore it from a backup");
+            }
+        }
+        return this;
     }
 
     /** {@return the same as if the tenant had kept its objects elsewhere} */

@@ -95,7 +95,7 @@ final class ClusterSteps {
             case MARK_RESTORING -> markRestoring();
             case TAKE_OVER -> restoring().takeOver(credentials);
             case CLEAR_DATASTORE -> clearDatastore();
-            case SEED_DATASTORE -> restoring().seed(step.objects(), step.desired(), applying);
+            case SEED_DATASTORE -> seedDatastore();
             case RESTORE -> restoring().restore();
         };
     }
@@ -114,6 +114,13 @@ final class ClusterSteps {
     private String clearDatastore() {
         images.beforeNewVolumes();
         return restoring().clear(new Removal(cache, cluster, time, lease));
+    }
+
+    /** The claims are recorded before they get the data, so that a later loss is recognised. */
+    private String seedDatastore() {
+        String members = restoring().seed(step.objects(), step.desired(), applying);
+        etcd.recordClaims();
+        return members;
     }
 
     private String awaitRollout() {

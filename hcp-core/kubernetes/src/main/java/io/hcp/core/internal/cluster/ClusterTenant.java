@@ -181,6 +181,7 @@ final class ClusterTenant implements BuiltInTenant {
                     .map(own -> plan(PlanKind.RECONCILE, own.spec(), all, false)) // rules are for what is new
                     .filter(work -> work.plan().obstacles().isEmpty())
                     .filter(work -> work.steps().stream().anyMatch(ClusterTenant::isChange));
+            planned.ifPresent(work -> cache.changes().add()); // the work may remove the reason of the refusal
             return planned.map(work -> new PreparedWork(this, work));
         } finally {
             if (planned.isEmpty()) {

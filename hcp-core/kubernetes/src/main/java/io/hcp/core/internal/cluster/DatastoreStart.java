@@ -59,7 +59,7 @@ record DatastoreStart(TenantCache cache, UnderCluster cluster, Lease lease, Serv
     }
 
     /** The volumes of such a tenant may exist although no member has ever started. */
-    private boolean hasNeverServed() {
+    boolean hasNeverServed() {
         return Served.of(cache.clusterAuthority()) == Served.NO
                 && !cache.resource().require().isBootstrapped();
     }

@@ -86,7 +86,7 @@ record EtcdSteps(StepContext step) {
         return isolated + "; " + added;
     }
 
-    private void recordClaims() {
+    void recordClaims() {
         TenantResource resource = step.cache().resource();
         resource.found(claimsWithData());
         resource.editStatus(step.lease(), resource::noting);

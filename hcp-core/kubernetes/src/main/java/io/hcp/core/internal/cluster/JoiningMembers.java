@@ -220,7 +220,9 @@ record JoiningMembers(TenantCache cache, UnderCluster cluster, Time time, Lease 
                 .filter(found -> found.name().equals(cache.names().claim(member)))
                 .findFirst();
         claim.ifPresent(found -> cluster.objects().delete(lease, found));
-        before.ifPresent(pod -> cluster.objects().delete(lease, pod));
+        // Read again: a pod that was replaced meanwhile would keep the deleted claim, and join on it.
+        before.flatMap(pod -> cluster.objects().get(Kind.POD, member))
+                .ifPresent(pod -> cluster.objects().delete(lease, pod));
         if (before.isEmpty()) {
             claim.ifPresent(found -> cluster.objects().awaitEnd(found, AGREED));
             applying.apply(joining);

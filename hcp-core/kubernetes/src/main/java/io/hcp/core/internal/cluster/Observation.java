@@ -376,7 +376,11 @@ final class Observation {
     /** A rollout tells that of itself, unless it had not begun; whether certificates were waited for nobody else knows. */
     private boolean isUnfinished(Found found, Optional<JournalEntry> last) {
         ClusterObject replicas = found.live().get("Deployment " + cache.names().controlPlane());
-        return (replicas != null && Members.mayBeStale(replicas)) || isLeftToWaitFor(last);
+        boolean stalled = found.own()
+                .map(OwnObject::object)
+                .filter(StatusConditions::isStalled)
+                .isPresent();
+        return (replicas != null && Members.mayBeStale(replicas)) || stalled || isLeftToWaitFor(last);
     }
 
     /** After a refusal that is not known any more. */

@@ -33,6 +33,11 @@ final class ObservedChanges {
         }
     }
 
+    /** Requests another reconcile after the operation that is being planned. */
+    synchronized void add() {
+        observed++;
+    }
+
     synchronized long count() {
         return observed;
     }

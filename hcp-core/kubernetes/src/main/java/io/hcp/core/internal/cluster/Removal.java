@@ -104,8 +104,9 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
     String stopDatastore(boolean retain, boolean alone) {
         List<ClusterObject> claims = retain ? cache.claims() : List.of();
         List<ClusterObject> empty = emptyClaims(claims);
+        boolean allReplaced = VolumeClaims.of(claims, notedVolumes()).areMadeAnew();
         List<String> deleted = claims.stream()
-                .filter(claim -> claim.isDeleting() && !empty.contains(claim))
+                .filter(claim -> claim.isDeleting() && !empty.contains(claim) && !allReplaced)
                 .map(ClusterObject::name)
                 .toList();
         if (!deleted.isEmpty()) {

@@ -52,13 +52,14 @@ record RevivedEtcd(TenantCache cache, UnderCluster cluster, Time time, Lease lea
 
     /**
      * Starts it without an owner, or else the garbage collector would remove it once more. The next steps of the deletion remove it by its
-     * labels. Present rules apply, by which a member without data never founds an etcd.
+     * labels. Present rules apply, by which a member without data founds an etcd only if the tenant has never served.
      */
     private ClusterObject start(TenantRecord tenant) {
-        int members = members(tenant);
+        ServerSideApply applying = new ServerSideApply(cache, cluster.objects(), lease);
+        boolean neverServed = new DatastoreStart(cache, cluster, lease, applying).hasNeverServed();
+        int members = neverServed ? PodTopology.members(tenant.spec()) : members(tenant);
         TenantObjects objects = new ObjectRenderer(cache.names(), Optional.empty())
                 .objects(tenant.withRenderRevision(Blueprint.RENDER_REVISION), Optional.empty());
-        ServerSideApply applying = new ServerSideApply(cache, cluster.objects(), lease);
         cache.seen(List.of()); // it is gone, or about to go
         PodFiles known = cache.files(cache.readSecrets(), tenant.spec());
         known.require(Authority.ETCD);
@@ -66,7 +67,7 @@ record RevivedEtcd(TenantCache cache, UnderCluster cluster, Time time, Lease lea
         known.issuing(known.outdated()).render(objects, new ClientEndpoint(tenant.spec()).url()).stream()
                 .filter(RevivedEtcd::isOfMember)
                 .forEach(secret -> applying.apply(ObjectRenderer.drawn(secret)));
-        objects.etcd().founders(false).map(ObjectRenderer::drawn).ifPresent(applying::apply);
+        objects.etcd().founders(neverServed).map(ObjectRenderer::drawn).ifPresent(applying::apply);
         applying.apply(ObjectRenderer.drawn(objects.services().etcd()));
         return applying.apply(
                 ObjectRenderer.drawn(new StatefulSetBuilder(objects.etcd().statefulSet())

@@ -9,7 +9,9 @@ import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.blueprint.Ports;
 import io.hcp.core.internal.cluster.Observation.Found;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.request.LastSnapshot;
 import io.hcp.core.internal.engine.Ids;
 import io.hcp.core.internal.sharing.StorePart;
@@ -19,6 +21,8 @@ import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.TenantKeys;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
+import io.hcp.pki.Authority;
+import io.hcp.pki.TenantPki;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -64,14 +68,17 @@ record Snapshots(TenantCache cache, UnderCluster cluster, Time time, RandomGener
     }
 
     private SnapshotHead head(long revision, TenantRecord record) {
+        SecretTexts secrets = cache.readSecrets();
+        TenantPki unused = cache.authorities(secrets); // throws if one is missing, without which no restore would work
         return new SnapshotHead(
-                Ids.operation(random),
-                cluster.serverTime(time.instant()),
-                revision,
-                StorePart.space(cache.stores(), record.spec()).prefix(),
-                record.withSpec(EgressChoice.forSnapshot(new NamespaceIds(cluster).forSnapshot(record.spec())))
-                        .withPorts(PodTopology.PORTS.withTunnel(Ports.Tunnel.UNASSIGNED)),
-                secrets(record));
+                        Ids.operation(random),
+                        cluster.serverTime(time.instant()),
+                        revision,
+                        StorePart.space(cache.stores(), record.spec()).prefix(),
+                        record.withSpec(EgressChoice.forSnapshot(new NamespaceIds(cluster).forSnapshot(record.spec())))
+                                .withPorts(PodTopology.PORTS.withTunnel(Ports.Tunnel.UNASSIGNED)),
+                        secrets.files(record.encryption().keys()))
+                .requireKeys(key -> "Secret " + cache.names().encryptionKey(key));
     }
 
     private SortedMap<String, Octets> secrets(TenantRecord record) {
@@ -90,7 +97,16 @@ record Snapshots(TenantCache cache, UnderCluster cluster, Time time, RandomGener
                 && LastSnapshot.taken(own).isEmpty()) {
             return tenant.asKept(); // nothing of its data is gone yet
         }
-        return SnapshotHead.requireWhole(tenant);
+        return SnapshotHead.requireWhole(hasServedFromOwnEtcd(tenant) ? tenant.asBootstrapped() : tenant);
+    }
+
+    /** Such an etcd has the data or does not run, also if the status was lost or the tenant has just come back. */
+    private boolean hasServedFromOwnEtcd(TenantRecord tenant) {
+        return !tenant.bootstrapped()
+                && tenant.spec().dataStore().name().isEmpty()
+                && Served.of(Optional.ofNullable(
+                                cache.readSecrets().secrets().get(cache.names().authority(Authority.CLUSTER))))
+                        == Served.YES;
     }
 
     /** With the spec that was carried out last: a later one may be refused by a restore, and nobody can correct it in a snapshot. */

@@ -123,6 +123,11 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
                 .isPresent();
     }
 
+    /** Whether the status says that the description cannot be carried out. */
+    static boolean isStalled(ClusterObject own) {
+        return told(own, STALLED).isPresent();
+    }
+
     /** Returns a condition as a tenant's object has it. */
     static Optional<Condition> told(ClusterObject own, String type) {
         return new StatusConditions(own, 0, Instant.EPOCH)

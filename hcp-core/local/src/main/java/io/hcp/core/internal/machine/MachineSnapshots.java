@@ -47,12 +47,13 @@ record MachineSnapshots(
     private SnapshotHead head(long revision) {
         TenantRecord tenant = requireWhole();
         return new SnapshotHead(
-                Ids.operation(random),
-                time.instant(),
-                revision,
-                StorePart.space(machine.dataStores(), tenant.spec()).prefix(),
-                tenant,
-                gateways.storage().secrets());
+                        Ids.operation(random),
+                        time.instant(),
+                        revision,
+                        StorePart.space(machine.dataStores(), tenant.spec()).prefix(),
+                        tenant,
+                        gateways.storage().secrets())
+                .requireKeys(key -> "file pki/encryption/" + key + ".key");
     }
 
     private TenantRecord requireWhole() {

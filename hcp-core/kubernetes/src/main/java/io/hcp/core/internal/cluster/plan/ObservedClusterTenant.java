@@ -158,9 +158,10 @@ public record ObservedClusterTenant(
     /** Whether there may be something that a last snapshot is to have. Its status, which tells that it has served, may be lost. */
     boolean leavesSnapshot() {
         return record.filter(TenantRecord::leavesSnapshot)
-                .filter(known -> known.spec().dataStore().name().isPresent()
-                        ? known.bootstrapped() || known.servedVersion().isPresent()
-                        : mayServe())
+                .filter(known -> (served == Served.YES && retained.isEmpty())
+                        || (known.spec().dataStore().name().isPresent()
+                                ? known.bootstrapped() || known.servedVersion().isPresent()
+                                : mayServe()))
                 .isPresent();
     }
 

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.request;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,8 @@ final class DoneOperations {
 
     /** So that the annotation stays below 8 KB. */
     private static final int MOST = 100;
+
+    private static final String BEGUN = "-begun";
 
     private DoneOperations() {}
 
@@ -41,9 +44,24 @@ final class DoneOperations {
      * @return the object to store
      */
     static ClusterObject with(ClusterObject tenant, Request operation, String end) {
+        return with(tenant, key(operation), key(operation), end);
+    }
+
+    /** Returns when an operation began that is not recorded as done. */
+    static Optional<Instant> begunAt(ClusterObject tenant, Request operation) {
+        return Optional.ofNullable(read(tenant).get(key(operation) + BEGUN)).map(Instant::parse);
+    }
+
+    /** Records that an operation has begun: its own status may be lost before it is recorded as done. */
+    static ClusterObject withBegun(ClusterObject tenant, Request operation, Instant start) {
+        return with(tenant, key(operation), key(operation) + BEGUN, start.toString());
+    }
+
+    private static ClusterObject with(ClusterObject tenant, String operation, String key, String time) {
         Map<String, String> done = read(tenant);
-        done.remove(key(operation));
-        done.put(key(operation), end);
+        done.remove(operation);
+        done.remove(operation + BEGUN);
+        done.put(key, time);
         String text = done.entrySet().stream()
                 .skip(Math.max(0, done.size() - MOST))
                 .map(entry -> entry.getKey() + "=" + entry.getValue())

@@ -98,7 +98,11 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
             return; // by a process that has ended
         }
         outcome.flatMap(ended -> ended.object().text("status", "endedAt"))
-                .or(() -> tenant(request).flatMap(own -> DoneOperations.doneAt(own, request)))
+                .or(() -> tenant(request)
+                        .flatMap(own -> DoneOperations.doneAt(own, request)
+                                .or(() -> DoneOperations.begunAt(own, request)
+                                        .flatMap(start -> restoredSince(own, start))
+                                        .map(Instant::toString))))
                 .ifPresent(end -> {
                     throw new HcpException(
                             ErrorKind.BLOCKED,
@@ -152,7 +156,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
 
     private Map<String, Object> restore(Request request, Consumer<Operation> begun) {
         boolean done = request.begun()
-                .filter(start -> isRestoredSince(request.tenant(), start))
+                .flatMap(start -> tenant(request).flatMap(own -> restoredSince(own, start)))
                 .isPresent();
         if (!done) {
             boolean creates = !new RestoreTarget(cluster, lease).require(request);
@@ -184,14 +188,11 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
     }
 
     /** Who began may have ended before this was noted. What the tenant has stored since then must not be lost. */
-    private boolean isRestoredSince(String tenant, Instant start) {
-        return cluster.objects()
-                .get(Kind.TENANT, tenant)
-                .map(OwnObject::new)
+    private static Optional<Instant> restoredSince(ClusterObject tenant, Instant start) {
+        return Optional.of(new OwnObject(tenant))
                 .filter(own -> own.record().restoring().isEmpty())
                 .flatMap(OwnObject::restoredAt)
-                .filter(end -> !end.isBefore(start))
-                .isPresent();
+                .filter(end -> !end.isBefore(start));
     }
 
     /** Nobody deletes the snapshot meanwhile: who does that has to have its Lease. */
@@ -238,9 +239,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
                 work.cancel();
             }
         }
-        if (creates) {
-            new RestoreTarget(cluster, lease).recordWhenCreated(request, work, time);
-        }
+        new RestoreTarget(cluster, lease).recordStart(request, work, creates, time);
         Operation unused = work.await(LONGEST);
     }
 }

@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The tenant that a TenantOperation has begun to restore. A restore creates a missing tenant, so its retry would undo a deletion. */
@@ -36,15 +37,22 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
         return present.isPresent();
     }
 
-    /** Records the tenant as soon as a restore has created it. A request that fails is sent again while the restore runs. */
-    void recordWhenCreated(Request request, Operation restore, Time time) {
+    /** Records the restore on its tenant, and a tenant that it creates on the request. Retries while the restore runs. */
+    void recordStart(Request request, Operation restore, boolean creates, Time time) {
+        Instant start = cluster.serverTime(restore.report().begun());
         while (restore.report().state() == OperationState.RUNNING) {
             try {
                 Optional<String> uid = cluster.objects()
                         .await(Kind.TENANT, request.tenant(), Optional.empty(), LOOK, Optional::isPresent)
                         .flatMap(ClusterObject::uid);
                 if (uid.isPresent()) {
-                    record(request, uid);
+                    if (creates) {
+                        record(request, uid);
+                    }
+                    Optional<ClusterObject> unused = ConflictRetry.run(() -> cluster.objects()
+                            .get(Kind.TENANT, request.tenant())
+                            .map(own ->
+                                    cluster.objects().replace(lease, DoneOperations.withBegun(own, request, start))));
                     return;
                 }
             } catch (HcpException e) {
