@@ -92,11 +92,18 @@
   <build>
     <plugins>
       <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The longest classes, those of the simulation, must not start last. -->
+          <runOrder>reversealphabetical</runOrder>
+        </configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <argLine>@{argLine} ${test.jvm.arguments}</argLine>
-          <!-- Most of the time a test waits for a program to start. -->
-          <forkCount>1C</forkCount>
+          <!-- Much of the time a test waits for a program to start. -->
+          <forkCount>2C</forkCount>
           <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
