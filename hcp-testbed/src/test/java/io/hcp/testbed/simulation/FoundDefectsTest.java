@@ -297,4 +297,27 @@ class FoundDefectsTest {
                                 "8992,THREE_MEMBERS,DELETE,INSPECT:1801:300,KUBECTL_APPLY:842:8000,FAULT:5606:60000,LOSE_VOLUME:2170:0,KUBECTL_DELETE_DATA_STORE:3250:300,LOSE_VOLUME:6595:0,FAULT:9129:3000,SET_CLOCK:4299:0,FAULT:8320:8000,DELETE_BY_PLAN:4458:20000,TENANT_FROM_BACKUP:5800:300,FAULT:2284:8000"))
                 .contains("remedy: recover from a member");
     }
+
+    @Test
+    void retention_chosenAfterTheDataWasDeleted_comesBackByARestore() {
+        assertThat(
+                        run(
+                                "10040,SHARED,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,FAULT:589:1000,SUSPEND:9116:8000,DELETE_BY_PLAN:8696:8000,APPLY:1506:0,KUBECTL_APPLY:2946:60000,RESTORE:8118:20000"))
+                .contains("KUBECTL_APPLY RETAIN", "RESTORE of");
+    }
+
+    @Test
+    @Tag("remedy")
+    void lastSnapshot_withoutTheAuthorityOfEtcd_namesItsSecret() {
+        assertThat(run("6063,ONE_MEMBER,SNAPSHOT,KUBECTL_DELETE_OBJECT:650:1000,DELETE:2362:0"))
+                .contains("Secret acme-etcd ", "remedy: restore Secrets");
+    }
+
+    @Test
+    void restore_interruptedAfterTheClaimsWereDeleted_forgetsThem() {
+        assertThat(
+                        run(
+                                "9403,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,SUSPEND:3647:0,KUBECTL_SCHEDULE:7190:60000,SET_CLOCK:3251:20000,DATA_STORE_FROM_BACKUP:8573:0,RESTORE:1254:1000,DATA_STORE_FROM_BACKUP:8526:0,RESTORE:8145:20000,APPLY:6361:8000,FAULT:5272:60000,FAULT:1117:300,READ:4738:0"))
+                .contains("remedy: restore a snapshot");
+    }
 }

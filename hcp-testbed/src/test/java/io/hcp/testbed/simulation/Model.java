@@ -182,8 +182,8 @@ final class Model {
                 policies.add(own.text("spec", "lifecycle", "deletionPolicy").orElse("Delete")));
         if (policies.contains("Delete")) {
             forget();
-            mayHaveLostData |= policies.size() > 1; // the policy was changed too late
         }
+        mayHaveLostData |= policies.size() > 1; // the policy may have been changed too late
         if (deleting.isEmpty()) {
             if (policies.contains("Snapshot") && !objects.containsKey("Secret acme-ca") && !acknowledged.isEmpty()) {
                 Violation.require(

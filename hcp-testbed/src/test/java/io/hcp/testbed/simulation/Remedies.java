@@ -75,7 +75,8 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of("take a snapshot");
         }
         if (problem.contains("call restore")
-                || (problem.matches("(?s).*restore the tenant from (it|a snapshot).*") && model.mayHaveLostData())) {
+                || (problem.matches("(?s).*(restore|or) the tenant from (it|a snapshot).*")
+                        && model.mayHaveLostData())) {
             return snapshots.all().stream()
                     .filter(snapshot -> problem.contains(snapshot.head().id()))
                     .findFirst()

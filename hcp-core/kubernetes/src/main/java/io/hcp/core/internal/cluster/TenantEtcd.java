@@ -124,6 +124,13 @@ record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time, ClusterDat
 
     /** It lets everybody do everything whose certificate its authority signed. Its members answer to the name localhost, too. */
     private EtcdAddress address(List<URI> endpoints) {
+        String secret = cache.names().authority(Authority.ETCD);
+        if (!cache.secrets().secrets().containsKey(secret)) {
+            throw new HcpException(
+                    ErrorKind.PKI_DAMAGED,
+                    "Secret " + secret + " with the authority of etcd is missing",
+                    "restore it from a backup");
+        }
         TenantPki pki = cache.authorities(cache.secrets());
         Credential visitor = pki.authority(Authority.ETCD).issue(CertificateTemplate.client(USER, VISIT), time.clock());
         return EtcdAddress.of(

@@ -12,6 +12,7 @@ import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
 import java.util.Optional;
@@ -130,7 +131,8 @@ record ClusterObstacles(TenantControlPlane wanted, ObservedClusterTenant observe
         return observed.retained()
                 .filter(id -> observed.record().flatMap(TenantRecord::restoring).isEmpty())
                 .filter(id -> wanted.dataStore().name().isPresent()
-                        || !observed.volumes().isEmpty())
+                        ? observed.store().map(StoreState::filled).orElse(true)
+                        : !observed.volumes().isEmpty())
                 .map(id -> new Obstacle(
                         ErrorKind.BLOCKED,
                         "the data of the deleted " + tenant() + " is still there",

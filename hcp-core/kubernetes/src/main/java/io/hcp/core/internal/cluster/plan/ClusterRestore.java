@@ -21,7 +21,10 @@ final class ClusterRestore {
         if (observed.hasAny(Kind.DEPLOYMENT)) {
             steps.add(ClusterTask.STOP_CONTROL_PLANE, "what is stored is replaced");
         }
-        if (own && (observed.hasAny(Kind.STATEFUL_SET) || !observed.volumes().isEmpty())) {
+        // A record of claims that are gone would make the new ones look like replacements of lost ones.
+        boolean hasClaims =
+                !observed.volumes().isEmpty() || !observed.volumes().noted().isEmpty();
+        if (own && (observed.hasAny(Kind.STATEFUL_SET) || hasClaims)) {
             steps.add(ClusterTask.CLEAR_DATASTORE, "its members begin anew");
         }
         steps.add(ClusterTask.EXPOSE, "at an address of its own");
