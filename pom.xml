@@ -47,7 +47,7 @@
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <!-- For JVMs that live for a minute: this takes a quarter less processor time. -->
-    <test.jvm.arguments>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm.arguments>
+    <test.jvm.arguments>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=256m -XX:+UseSerialGC</test.jvm.arguments>
   </properties>
 
   <!-- One place for versions. The block converges: enforcer checks it in every module. -->

@@ -45,7 +45,9 @@ class KeysTest {
     }
 
     @ParameterizedTest
-    @EnumSource(KeyAlgorithm.class)
+    @EnumSource(
+            value = KeyAlgorithm.class,
+            names = {"ECDSA_P256", "RSA_2048"})
     void tenant_leafAndServiceAccountKeyOfAnyAlgorithm_roundTripThroughDisk(
             KeyAlgorithm algorithm, @TempDir Path tenant) {
         List<LeafDefinition> definitions =

@@ -78,6 +78,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("slow")
     void jvmKilled_nextOneMaintains_finishesAndRestartsWhatEnds() throws Exception {
         String name = "kept";
         assertThat(run("create", name, "5 after start etcd")).isEqualTo(KILLED);
@@ -115,6 +116,7 @@ class CrashIT {
     }
 
     @Test
+    @Tag("slow")
     void ephemeralTenant_jvmKilled_leavesNothing() throws Exception {
         Path temporary = Files.createDirectory(TESTBED.directory().resolve("temporary"));
         Process jvm = TenantProcess.start(

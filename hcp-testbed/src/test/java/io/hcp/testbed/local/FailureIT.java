@@ -51,6 +51,7 @@ class FailureIT {
     }
 
     @Test
+    @Tag("slow")
     void port_heldByAnotherProgram_isNamedWithItsHolder() throws IOException {
         TenantControlPlane tenant;
         try (ServerSocket holder = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());

@@ -34,6 +34,7 @@ class RecordIT {
     static final LocalTestbed TESTBED = new LocalTestbed();
 
     @Test
+    @Tag("slow")
     void apply_planOfATenantThatWasMadeMeanwhile_isStale() {
         try (HostedControlPlanes hcp = TESTBED.open()) {
             Plan first = hcp.plan(describe("twice"));

@@ -17,7 +17,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 @Proof(
         name = "slow-tests",
         shows = "the integration tests with tag \"slow\", which \"verify\" leaves out, pass",
-        minutes = 12)
+        minutes = 14)
 class SlowTestsProof {
     @Test
     void slowTests_pass(TestReporter reporter) {
