@@ -7,6 +7,7 @@ import io.hcp.api.Condition;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
+import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -169,5 +170,20 @@ class PodsUnreadyMembersTest extends MaintainedPods {
                 .awaitReady(LIMIT);
 
         assertThat(uid("Pod acme-etcd-0")).isNotEqualTo(pod);
+    }
+
+    @Test
+    void delete_retainingADeletedClaimThatIsNewAndServes_isBlocked() {
+        create(ACME.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.RETAIN)));
+        String original = uid(CLAIM + 0).orElseThrow();
+        loseVolume(0);
+        world.restoreVolume(original, uid(CLAIM + 0).orElseThrow());
+        rest(Duration.ofMinutes(1));
+        world.destroy(CLAIM + 0);
+
+        assertThatThrownBy(() -> instance.hcp.delete("acme").await(LIMIT))
+                .hasMessageContaining("were deleted and stay only as long as their pods");
+
+        assertThat(world.objects()).containsKey(CLAIM + 0);
     }
 }

@@ -159,7 +159,7 @@ class PodsVolumeRemediesTest extends RemediedPods {
         delete();
 
         String again = refused(ErrorKind.IO, () -> apply(THREE));
-        assertThat(again).endsWith("then make the same call again");
+        assertThat(again).contains("then make the same call again");
         String claim = told(
                 refused(ErrorKind.BLOCKED, () -> apply(THREE)),
                 "kubectl annotate tcp acme hcp.io/recover-from=([a-z0-9-]+)");

@@ -43,14 +43,15 @@ record Administrator(UnderWorld world) {
         world.destroy(Kind.POD + " " + claim.substring("data-".length()));
     }
 
-    /** Moves the PersistentVolume of a deleted claim to a new claim of the same name. */
-    void rebindVolume(ClusterObject claim) {
-        deleteWithPod(claim.name());
-        if (!world.objects().containsKey(claim.id())) {
+    /** Moves the PersistentVolumes of deleted claims to new claims. The StatefulSet would create empty ones first. */
+    void rebindVolumes(List<ClusterObject> claims) {
+        world.destroy(Kind.STATEFUL_SET + " " + Platform.NAME + "-etcd");
+        for (ClusterObject claim : claims) {
+            deleteWithPod(claim.name());
             restore(claim.with(null, "metadata", "deletionTimestamp"), true);
+            ClusterObject bound = Objects.requireNonNull(world.objects().get(claim.id()));
+            world.restoreVolume(claim.uid().orElseThrow(), bound.uid().orElseThrow());
         }
-        ClusterObject bound = Objects.requireNonNull(world.objects().get(claim.id()));
-        world.restoreVolume(claim.uid().orElseThrow(), bound.uid().orElseThrow());
     }
 
     void adoptVolumes(ClusterObject tenant) {

@@ -247,7 +247,7 @@ class FoundDefectsTest {
     }
 
     @Test
-    void lastSnapshot_etcdHasNeverStarted_isTaken() {
+    void deletion_policySnapshotAndEtcdHasNeverStarted_isNotBlocked() {
         assertThat(
                         run(
                                 "7132,ONE_MEMBER,SNAPSHOT,DELETE:574:8000,LOSE_IMAGES:9528:0,KUBECTL_APPLY:1876:20000,KUBECTL_DELETE_TENANT:3901:8000"))

@@ -178,22 +178,27 @@ final class Model {
 
     private void followDeletion() {
         Optional<ClusterObject> deleting = tenant().filter(ClusterObject::isDeleting);
-        deleting.ifPresent(own ->
-                policies.add(own.text("spec", "lifecycle", "deletionPolicy").orElse("Delete")));
+        Optional<String> policy = deleting.map(
+                own -> own.text("spec", "lifecycle", "deletionPolicy").orElse("Delete"));
+        policy.ifPresent(policies::add);
         if (policies.contains("Delete")) {
             forget();
+            mayHaveLostData |= policies.size() > 1; // the policy was changed too late
         }
-        mayHaveLostData |= policies.size() > 1; // the policy may have been changed too late
+        if (policies.contains("Snapshot") && policy.equals(Optional.of("Retain")) && isInASnapshot()) {
+            mayHaveLostData = true; // too late as well
+        }
         if (deleting.isEmpty()) {
             if (policies.contains("Snapshot") && !objects.containsKey("Secret acme-ca") && !acknowledged.isEmpty()) {
-                Violation.require(
-                        snapshots.all().stream().anyMatch(last -> last.values().containsAll(acknowledged)),
-                        "the last snapshot lacks acknowledged objects",
-                        acknowledged::size);
+                Violation.require(isInASnapshot(), "the last snapshot lacks acknowledged objects", acknowledged::size);
                 forget();
             }
             policies.clear();
         }
+    }
+
+    private boolean isInASnapshot() {
+        return snapshots.all().stream().anyMatch(last -> last.values().containsAll(acknowledged));
     }
 
     private void forget() {

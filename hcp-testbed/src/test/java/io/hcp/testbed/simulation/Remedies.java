@@ -42,17 +42,18 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of("restore Secrets");
         }
 
-        if (problem.contains("bind the PersistentVolume to a new claim")
+        if (problem.contains("volume to a new claim")
                 && model.readyMembers() == 0
                 && !deletedClaimsWithData().isEmpty()) {
-            deletedClaimsWithData().forEach(administrator::rebindVolume);
+            administrator.rebindVolumes(deletedClaimsWithData());
             administrator.adoptVolumes(model.tenant().orElseThrow());
             return Optional.of("bind the volume to a new claim");
         }
         Optional<String> intact = claimWithData().filter(any -> model.readyMembers() == 0);
         if (survivor.find() && model.mayHaveLostData() && !tenant.isDeleting() && intact.isPresent()) {
-            String claim =
-                    Optional.ofNullable(survivor.group(1)).filter(this::hasData).orElseGet(intact::get);
+            String claim = Optional.ofNullable(survivor.group(1))
+                    .filter(named -> hasData(named) || !problem.contains("If its own volume is empty"))
+                    .orElseGet(intact::get);
             administrator.update(tenant.with(claim, "metadata", "annotations", OwnObject.RECOVER_FROM));
             return Optional.of("recover from a member");
         }

@@ -80,7 +80,7 @@ record DeletionSteps(StepContext step) {
         TenantRecord from = step.planned().from().orElseThrow();
         step.cache().stores().tenants().leaveData(step.lease(), step.approved().wanted());
         if (!step.isPlanned(ClusterTask.STOP_DATASTORE) && !step.isPlanned(ClusterTask.EXCLUDE)) {
-            removal().recordEmptyVolumes();
+            new RetainedClaims(step.cache(), step.cluster(), step.lease()).afterMembersStopped();
         }
         return removal().retain(from);
     }

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** Takes a tenant away: clients before servers, what its object depends on before the object. */
@@ -102,18 +101,8 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
      * @param alone whether it was not stopped with the control plane
      */
     String stopDatastore(boolean retain, boolean alone) {
-        List<ClusterObject> claims = retain ? cache.claims() : List.of();
-        List<ClusterObject> empty = emptyClaims(claims);
-        boolean allReplaced = VolumeClaims.of(claims, notedVolumes()).areMadeAnew();
-        List<String> deleted = claims.stream()
-                .filter(claim -> claim.isDeleting() && !empty.contains(claim) && !allReplaced)
-                .map(ClusterObject::name)
-                .toList();
-        if (!deleted.isEmpty()) {
-            throw VolumeClaims.deleted(cache.names().tenant(), deleted).asException();
-        }
         if (retain) {
-            recordEmptyVolumes(empty);
+            new RetainedClaims(cache, cluster, lease).beforeMembersStop();
         }
         if (alone) {
             deleteBudgets(Map.of());
@@ -124,34 +113,6 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
             awaitEnd(left, Kind.STATEFUL_SET); // made in the last moment, or not known before
         }
         return "no pod is left";
-    }
-
-    /** For a retention whose StatefulSet is gone already, as after a deletion in the foreground. */
-    void recordEmptyVolumes() {
-        if (!notedVolumes().isEmpty()) {
-            recordEmptyVolumes(emptyClaims(cache.claims()));
-        }
-    }
-
-    /** The claims that replaced lost ones. A member that is ready has copied the data. */
-    private List<ClusterObject> emptyClaims(List<ClusterObject> claims) {
-        List<String> renewed = VolumeClaims.of(claims, notedVolumes()).renewed();
-        Set<String> ready = renewed.isEmpty()
-                ? Set.of()
-                : Members.readyClaims(cache.names(), cluster.objects().list(Kind.POD, Members.labels(cache.names())));
-        return claims.stream()
-                .filter(claim -> renewed.contains(claim.name()) && !ready.contains(claim.name()))
-                .toList();
-    }
-
-    /** The status, which tells empty claims from the others, is deleted with the tenant. */
-    private void recordEmptyVolumes(List<ClusterObject> claims) {
-        List<String> empty =
-                claims.stream().flatMap(claim -> claim.uid().stream()).toList();
-        cache.clusterAuthority()
-                .filter(authority -> !OwnObject.emptyVolumes(authority).equals(empty))
-                .ifPresent(authority ->
-                        cache.seen(cluster.objects().replace(lease, OwnObject.withEmptyVolumes(authority, empty))));
     }
 
     /**

@@ -20,6 +20,7 @@ import io.hcp.core.internal.time.Time;
 import io.hcp.pki.Authority;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -75,7 +76,7 @@ record RevivedEtcd(TenantCache cache, UnderCluster cluster, Time time, Lease lea
                         .withReplicas(members)
                         .editFirstVolumeClaimTemplate()
                         .editMetadata()
-                        .addToLabels(CREATED_EMPTY, "true")
+                        .addToLabels(neverServed ? Map.of() : Map.of(CREATED_EMPTY, "true"))
                         .endMetadata()
                         .endVolumeClaimTemplate()
                         .endSpec()

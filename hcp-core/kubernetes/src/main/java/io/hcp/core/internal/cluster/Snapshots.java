@@ -121,7 +121,12 @@ record Snapshots(TenantCache cache, UnderCluster cluster, Time time, RandomGener
     TenantControlPlane wanted(Restoration restoration, Found found) {
         Optional<TenantRecord> known = found.record()
                 .filter(record -> found.own().isPresent() || record.restoring().isPresent());
-        known.ifPresent(own -> restoration.requireFits(own, secrets(own)));
+        // A retained tenant keeps its keys, too.
+        known.or(() -> found.retained()
+                        .filter(own -> own.spec()
+                                .tenantId()
+                                .equals(restoration.head().tenant().spec().tenantId())))
+                .ifPresent(own -> restoration.requireFits(own, secrets(own)));
         TenantControlPlane wanted = restoration.wanted(cache.names().tenant(), known);
         boolean copy =
                 known.isEmpty() && !restoration.head().tenant().spec().name().equals(wanted.name());

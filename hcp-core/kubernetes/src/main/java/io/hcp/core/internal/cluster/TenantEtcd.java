@@ -115,11 +115,17 @@ record TenantEtcd(TenantCache cache, UnderCluster cluster, Time time, ClusterDat
     }
 
     private HcpException silent() {
+        boolean deleting = cache.resource()
+                .known()
+                .filter(own -> own.object().isDeleting())
+                .isPresent();
         return new HcpException(
                 ErrorKind.IO,
                 "no member of the etcd of tenant \"" + cache.names().tenant() + "\" is ready",
                 "see why with status(), then make the same call again"
-                        + Diagnosis.ifVolumesAreLost(cache.names().tenant()));
+                        + (deleting
+                                ? ""
+                                : Diagnosis.ifVolumesAreLost(cache.names().tenant())));
     }
 
     /** It lets everybody do everything whose certificate its authority signed. Its members answer to the name localhost, too. */

@@ -77,9 +77,11 @@ public record VolumeClaims(
                 "take a snapshot of the tenant and restore the tenant from it, which gives it new volumes. Until then leave these"
                         + " members alone, since nobody can take the deletion back, and set reclaim policy Retain on their"
                         + " PersistentVolumes, which then keep the data even if a member ends. If the tenant is being deleted already, set"
-                        + " spec.lifecycle.deletionPolicy to Snapshot, with a snapshotRecipient. If etcd has no quorum for a snapshot: set that"
-                        + " reclaim policy, delete the pod, bind the PersistentVolume to a new claim of the same name, and "
-                        + adoption(tenant));
+                        + " spec.lifecycle.deletionPolicy to Snapshot, with a snapshotRecipient. If etcd has no quorum for a snapshot, move each"
+                        + " volume to a new claim: pause the tenant with annotation hcp.io/paused-until, set that reclaim policy, delete StatefulSet "
+                        + tenant
+                        + "-etcd, remove spec.claimRef of the PersistentVolume, create the claim again with its labels and spec.volumeName, "
+                        + adoption(tenant) + ", and end the pause");
     }
 
     /**

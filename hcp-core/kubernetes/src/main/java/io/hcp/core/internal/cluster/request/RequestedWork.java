@@ -229,17 +229,19 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
      */
     private void await(Request request, Operation work, Consumer<Operation> begun, boolean creates) {
         begun.accept(work);
-        boolean asked = false;
+        boolean recorded = false;
         try {
-            asked = note(
+            if (note(
                     request,
-                    found -> found.begun(cluster.serverTime(work.report().begun())));
+                    found -> found.begun(cluster.serverTime(work.report().begun())))) {
+                new RestoreTarget(cluster, lease).recordStart(request, work, creates, time);
+                recorded = true;
+            }
         } finally {
-            if (!asked) {
+            if (!recorded) {
                 work.cancel();
             }
         }
-        new RestoreTarget(cluster, lease).recordStart(request, work, creates, time);
         Operation unused = work.await(LONGEST);
     }
 }
