@@ -63,7 +63,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of("leave a snapshot instead");
         }
         Matcher last = LAST_SNAPSHOT.matcher(problem);
-        if (last.find() && world.objects().containsKey(last.group(1)) && !model.mayHaveLostData()) {
+        boolean cannotRetain =
+                model.readyMembers() > 0 && !deletedClaimsWithData().isEmpty();
+        if (last.find() && world.objects().containsKey(last.group(1)) && (cannotRetain || !model.mayHaveLostData())) {
             world.destroy(last.group(1));
             return Optional.of("delete the last snapshot to have it taken again");
         }
