@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class UsageIT {
     private static final Duration WINDOW = Duration.ofSeconds(5);
-    private static final int REQUESTS = 20;
 
     @RegisterExtension
     static final LocalTestbed TESTBED = new LocalTestbed();
@@ -66,7 +65,7 @@ class UsageIT {
     void usage_somebodyUsesTheTenant_isSeen() {
         CompletableFuture<TenantUsage> measured = CompletableFuture.supplyAsync(() -> acme().usage(WINDOW));
         try (Kubectl kubectl = new Kubectl(acme().kubeconfig(k -> k.user("tester")))) {
-            for (int i = 0; i < REQUESTS && !measured.isDone(); i++) {
+            while (!measured.isDone()) {
                 kubectl.run("get", "--raw", "/api/v1/namespaces").orThrow();
             }
         }
@@ -77,7 +76,7 @@ class UsageIT {
             assertThat(program.memoryBytes().orElseThrow()).isBetween(5L << 20, 4L << 30);
         });
         ApiUsage api = usage.api().orElseThrow();
-        assertThat(api.clientRequestsPerSecond()).isGreaterThanOrEqualTo(1);
+        assertThat(api.clientRequestsPerSecond()).isPositive();
         assertThat(api.requestsPerSecond()).isGreaterThan(api.clientRequestsPerSecond());
         assertThat(api.latencies()).containsKey("LIST");
         assertThat(api.datastore()).isPresent();

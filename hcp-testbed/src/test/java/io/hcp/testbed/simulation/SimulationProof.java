@@ -22,6 +22,7 @@ class SimulationProof {
 
     @Test
     void histories_random_keepTheInvariants(TestReporter reporter) {
+        System.setProperty("org.slf4j.simpleLogger.log.io.hcp", "off"); // each fault causes warnings
         long first = Seeds.print(SimulationProof.class);
         long end = System.nanoTime() + Duration.ofMinutes(MINUTES).toNanos();
         AtomicLong next = new AtomicLong(first);
