@@ -103,7 +103,11 @@
         <configuration>
           <argLine>@{argLine} ${test.jvm.arguments}</argLine>
           <!-- Much of the time a test waits for a program to start. -->
-          <forkCount>2C</forkCount>
+          <forkCount>4</forkCount>
+          <!-- Data directories do not know the ports of each other's stopped components. -->
+          <environmentVariables>
+            <HCP_PORT_RANGE>2${surefire.forkNumber}000-2${surefire.forkNumber}999</HCP_PORT_RANGE>
+          </environmentVariables>
           <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
         </configuration>

@@ -3,6 +3,7 @@ package io.hcp.core;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.gateway.Machine;
 import io.hcp.core.internal.local.LocalMachine;
+import io.hcp.core.internal.local.PortAllocator;
 import io.hcp.core.internal.machine.MachineBackend;
 import io.hcp.core.internal.progress.ListenerDispatch;
 import io.hcp.core.internal.time.Time;
@@ -17,17 +18,14 @@ final class LocalEngine {
     private LocalEngine() {}
 
     static Engine open(LocalOptions chosen) {
+        RandomGenerator random = RandomGenerator.getDefault();
+        PortAllocator ports = PortAllocator.of(chosen.environment(), random);
         Path dataDirectory = chosen.dataDirectory().orElseGet(LocalEngine::temporaryDirectory);
         PrivateFiles.createDirectories(dataDirectory);
         ListenerDispatch listener = new ListenerDispatch(chosen.listener());
-        RandomGenerator random = RandomGenerator.getDefault();
+
         Machine machine = new LocalMachine(
-                realPath(dataDirectory),
-                chosen.isEphemeral(),
-                chosen.programs(),
-                chosen.connectors(),
-                listener,
-                random);
+                realPath(dataDirectory), chosen.isEphemeral(), chosen.programs(), chosen.connectors(), listener, ports);
         return new Engine(new MachineBackend(machine, Time.system(), random, chosen.shelf()), listener);
     }
 

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /** How {@link HostedControlPlanes#local(java.util.function.Consumer)} works. Not thread-safe. */
 public final class LocalOptions {
+    private final Map<String, String> environment;
     private final Path home;
     private Optional<Path> dataDirectory = Optional.empty();
     private boolean ephemeral;
@@ -29,6 +30,7 @@ public final class LocalOptions {
     private HcpListener listener = HcpListener.NONE;
 
     LocalOptions(Map<String, String> environment, Path home) {
+        this.environment = environment;
         this.home = home;
         this.programs = ResolverSettings.defaults(environment, home);
     }
@@ -173,6 +175,10 @@ public final class LocalOptions {
 
     Optional<SnapshotShelf> shelf() {
         return snapshots.map(directory -> directory::keepLast);
+    }
+
+    Map<String, String> environment() {
+        return environment;
     }
 
     HcpListener listener() {

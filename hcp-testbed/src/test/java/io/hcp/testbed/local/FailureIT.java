@@ -18,6 +18,7 @@ import io.hcp.core.internal.component.ResolverSettings;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Machine;
 import io.hcp.core.internal.local.LocalMachine;
+import io.hcp.core.internal.local.PortAllocator;
 import io.hcp.core.internal.machine.MachineBackend;
 import io.hcp.core.internal.time.Time;
 import io.hcp.testbed.CommandLine;
@@ -92,7 +93,13 @@ class FailureIT {
         ResolverSettings programs =
                 ResolverSettings.defaults(System.getenv(), Path.of(System.getProperty("user.home")));
         Random random = new Random(42);
-        Machine machine = new LocalMachine(directory, false, programs, Connectors.NONE, HcpListener.NONE, random);
+        Machine machine = new LocalMachine(
+                directory,
+                false,
+                programs,
+                Connectors.NONE,
+                HcpListener.NONE,
+                PortAllocator.of(System.getenv(), random));
         return HostedControlPlanes.on(new MachineBackend(machine, Time.system(), random), HcpListener.NONE);
     }
 

@@ -8,6 +8,7 @@ import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Machine;
 import io.hcp.core.internal.gateway.Processes;
 import io.hcp.core.internal.local.LocalMachine;
+import io.hcp.core.internal.local.PortAllocator;
 import io.hcp.core.internal.spec.SpecDefaults;
 import io.hcp.core.internal.time.Time;
 import io.hcp.testbed.contract.CertificatesContract;
@@ -44,7 +45,13 @@ class LocalContractsIT {
     static Machine machine(Path directory) {
         ResolverSettings programs =
                 ResolverSettings.defaults(System.getenv(), Path.of(System.getProperty("user.home")));
-        return new LocalMachine(directory, false, programs, Connectors.NONE, HcpListener.NONE, new Random());
+        return new LocalMachine(
+                directory,
+                false,
+                programs,
+                Connectors.NONE,
+                HcpListener.NONE,
+                PortAllocator.of(System.getenv(), new Random()));
     }
 
     static Path directory() {

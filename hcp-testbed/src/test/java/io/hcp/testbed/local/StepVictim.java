@@ -15,6 +15,7 @@ import io.hcp.core.internal.gateway.PortSpace;
 import io.hcp.core.internal.gateway.Programs;
 import io.hcp.core.internal.gateway.TenantGateways;
 import io.hcp.core.internal.local.LocalMachine;
+import io.hcp.core.internal.local.PortAllocator;
 import io.hcp.core.internal.machine.MachineBackend;
 import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.usage.NodeSample;
@@ -46,7 +47,7 @@ final class StepVictim {
                         programs,
                         new Connectors(Optional.of(new GrpcEtcdConnector()), Optional.empty()),
                         HcpListener.NONE,
-                        random),
+                        PortAllocator.of(System.getenv(), random)),
                 arguments[1]);
         HostedControlPlanes hcp =
                 HostedControlPlanes.on(new MachineBackend(machine, Time.system(), random), HcpListener.NONE);

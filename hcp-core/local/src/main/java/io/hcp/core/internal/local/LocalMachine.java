@@ -33,7 +33,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,7 +69,7 @@ public final class LocalMachine implements Machine {
      * @param programs how programs are found
      * @param connectors open connections to datastores
      * @param listener hears of restarts and of programs that are provided; neither throws nor blocks
-     * @param random chooses ports
+     * @param allocator chooses ports
      */
     public LocalMachine(
             Path dataDirectory,
@@ -78,12 +77,12 @@ public final class LocalMachine implements Machine {
             ResolverSettings programs,
             Connectors connectors,
             HcpListener listener,
-            RandomGenerator random) {
+            PortAllocator allocator) {
         this.data = new DataDirectory(dataDirectory);
         this.guard = ephemeral ? new EphemeralGuard(dataDirectory) : null;
         this.programs = new LocalPrograms(new ComponentResolver(programs.withListener(listener)));
         this.dataStores = new LocalDataStores(data, connectors, Time.system().clock());
-        this.ports = new LocalPortSpace(data, new PortAllocator(random));
+        this.ports = new LocalPortSpace(data, allocator);
         this.listener = listener;
         repeat(Duration.ofSeconds(1), LocalProcesses::lookAfter);
         repeat(Duration.ofMinutes(1), LocalProcesses::rotateLogs);

@@ -2,6 +2,8 @@ package io.hcp.core.internal.local;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
 import io.hcp.api.model.IpAddress;
 import io.hcp.core.internal.blueprint.Blueprint;
 import java.io.IOException;
@@ -10,14 +12,20 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Chooses ports for tenants. A port that looks free here can be taken a moment later; the kernel decides when a
  * component binds it, and a tenant whose address nobody knows yet then gets another one.
  */
-final class PortAllocator {
+public final class PortAllocator {
+    private static final String VARIABLE = "HCP_PORT_RANGE";
+    private static final Pattern RANGE = Pattern.compile("(\\d{4,5})-(\\d{4,5})");
+
     /** Below the ports that Linux gives to outgoing connections (32768 and above) and the NodePorts (30000 to 32767). */
     private static final int FIRST = 20_000;
 
@@ -25,16 +33,52 @@ final class PortAllocator {
     private static final int ATTEMPTS = 5_000;
 
     private final RandomGenerator random;
+    private final int first;
+    private final int last;
 
     PortAllocator(RandomGenerator random) {
+        this(random, FIRST, LAST);
+    }
+
+    private PortAllocator(RandomGenerator random, int first, int last) {
         this.random = random;
+        this.first = first;
+        this.last = last;
+    }
+
+    /**
+     * Chooses from the range in {@code HCP_PORT_RANGE}, or from the default one.
+     *
+     * @param environment the variables of this process
+     * @param random chooses within the range
+     * @return the allocator
+     * @throws InvalidSpecException if the variable is no range of unprivileged ports
+     */
+    public static PortAllocator of(Map<String, String> environment, RandomGenerator random) {
+        String text = environment.getOrDefault(VARIABLE, "").strip();
+        if (text.isEmpty()) {
+            return new PortAllocator(random);
+        }
+        Matcher range = RANGE.matcher(text);
+        if (range.matches()) {
+            int first = Integer.parseInt(range.group(1));
+            int last = Integer.parseInt(range.group(2));
+            if (first >= 1024 && first < last && last <= 65_535) {
+                return new PortAllocator(random, first, last);
+            }
+        }
+        throw new InvalidSpecException(Problem.of(
+                "PortRangeInvalid",
+                VARIABLE,
+                text,
+                "use a first and a last port between 1024 and 65535, as in 21000-21999"));
     }
 
     /** Chooses different ports that nobody listens on and that are not reserved. */
     List<Integer> choose(int count, Set<Integer> reserved) {
         List<Integer> chosen = new ArrayList<>();
         for (int attempt = 0; attempt < ATTEMPTS && chosen.size() < count; attempt++) {
-            int port = random.nextInt(FIRST, LAST + 1);
+            int port = random.nextInt(first, last + 1);
             if (!reserved.contains(port) && !chosen.contains(port) && isFree(Blueprint.LOOPBACK, port)) {
                 chosen.add(port);
             }
@@ -42,7 +86,7 @@ final class PortAllocator {
         if (chosen.size() < count) {
             throw new HcpException(
                     ErrorKind.PORT_BUSY,
-                    "no " + count + " free ports were found between " + FIRST + " and " + LAST,
+                    "no " + count + " free ports were found between " + first + " and " + last,
                     "delete tenants that are no longer needed, or end the programs that hold these ports");
         }
         return chosen;

@@ -44,8 +44,8 @@ class LocalMachineTest {
                 heard.add("%s %s: %s, %d".formatted(tenant, component, reason, restarts));
             }
         };
-        LocalMachine machine =
-                new LocalMachine(data(), ephemeral, programs, Connectors.NONE, listener, ScriptedRandom.from(20_000));
+        LocalMachine machine = new LocalMachine(
+                data(), ephemeral, programs, Connectors.NONE, listener, new PortAllocator(ScriptedRandom.from(20_000)));
         opened.add(machine);
         return machine;
     }

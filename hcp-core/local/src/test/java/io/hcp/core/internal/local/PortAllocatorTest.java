@@ -5,16 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.IpAddress;
 import io.hcp.core.internal.blueprint.Blueprint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PortAllocatorTest {
     @Test
@@ -73,6 +78,22 @@ class PortAllocatorTest {
                 .withMessage("no 5 free ports were found between 20000 and 29999. Remedy: delete tenants that are no"
                         + " longer needed, or end the programs that hold these ports")
                 .satisfies(problem -> assertThat(problem.kind()).isEqualTo(ErrorKind.PORT_BUSY));
+    }
+
+    @Test
+    void choose_rangeInTheEnvironment_staysWithinIt() {
+        PortAllocator allocator = PortAllocator.of(Map.of("HCP_PORT_RANGE", "18000-18999"), new Random(1));
+
+        assertThat(allocator.choose(20, Set.of()))
+                .allSatisfy(port -> assertThat(port).isBetween(18_000, 18_999));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"21000", "22000-21000", "1000-2000", "60000-70000", "low-high"})
+    void of_invalidRange_isRefused(String range) {
+        assertThatExceptionOfType(InvalidSpecException.class)
+                .isThrownBy(() -> PortAllocator.of(Map.of("HCP_PORT_RANGE", range), new Random(1)))
+                .withMessageContainingAll("HCP_PORT_RANGE", range, "21000-21999");
     }
 
     private static int freePort() {
