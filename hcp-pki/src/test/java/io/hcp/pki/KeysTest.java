@@ -45,9 +45,7 @@ class KeysTest {
     }
 
     @ParameterizedTest
-    @EnumSource(
-            value = KeyAlgorithm.class,
-            names = {"ECDSA_P256", "RSA_2048"})
+    @EnumSource(KeyAlgorithm.class)
     void tenant_leafAndServiceAccountKeyOfAnyAlgorithm_roundTripThroughDisk(
             KeyAlgorithm algorithm, @TempDir Path tenant) {
         List<LeafDefinition> definitions =

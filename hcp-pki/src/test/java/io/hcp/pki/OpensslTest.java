@@ -94,7 +94,7 @@ class OpensslTest {
     @Test
     void openssl_keys_areReadByItAndItsKeysByUs(@TempDir Path tenant) throws Exception {
         requireOpenssl();
-        for (KeyAlgorithm algorithm : List.of(KeyAlgorithm.ECDSA_P256, KeyAlgorithm.RSA_2048)) {
+        for (KeyAlgorithm algorithm : KeyAlgorithm.values()) {
             Credential credential = CertificateAuthority.create("kubernetes", Duration.ofDays(1), Fixtures.CLOCK)
                     .issue(CertificateTemplate.client("ops", Duration.ofHours(1)), algorithm, Fixtures.CLOCK);
             Path key = tenant.resolve(algorithm + ".key");

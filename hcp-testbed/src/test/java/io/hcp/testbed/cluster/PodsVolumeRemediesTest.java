@@ -159,7 +159,10 @@ class PodsVolumeRemediesTest extends RemediedPods {
         delete();
 
         String again = refused(ErrorKind.IO, () -> apply(THREE));
-        assertThat(again).contains("then make the same call again");
+        assertThat(again)
+                .endsWith(
+                        "then make the same call again (if volumes have lost their data, restore the tenant from a snapshot; or, if one of"
+                                + " several still has it, keep that one and delete the others: kubectl annotate tcp acme hcp.io/recover-from=CLAIM)");
         String claim = told(
                 refused(ErrorKind.BLOCKED, () -> apply(THREE)),
                 "kubectl annotate tcp acme hcp.io/recover-from=([a-z0-9-]+)");

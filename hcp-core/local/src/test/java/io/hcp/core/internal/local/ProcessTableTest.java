@@ -53,7 +53,12 @@ class ProcessTableTest {
 
     @Test
     void find_markedProcessOfAnotherUser_isIgnored() {
-        assumeTrue(System.getProperty("user.name").equals("root"), "only root can start processes of others");
+        boolean root = System.getProperty("user.name").equals("root");
+        String reason = "only root can start processes of others";
+        if ("true".equals(System.getenv("CI"))) {
+            assertThat(root).as(reason).isTrue();
+        }
+        assumeTrue(root, reason);
         Map<String, String> marks = ProcessTable.marks(directory, Component.ETCD, "0123");
         RunningProcess other = Processes.running(
                 processes.start(marks, "setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "sleep", "1000"));
