@@ -23,7 +23,6 @@ import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.gateway.JournalEntry;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.spec.TenantRecord;
-import io.hcp.pki.Authority;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,7 @@ final class Observation {
     record Found(
             Optional<OwnObject> own, SecretTexts secrets, List<ClusterObject> claims, Map<String, ClusterObject> live) {
         private Optional<ClusterObject> clusterAuthority() {
-            return Optional.ofNullable(secrets.secrets().get(secrets.names().authority(Authority.CLUSTER)));
+            return secrets.clusterAuthority();
         }
 
         /** An own object without what is kept of it may have been made anew by somebody else since the deletion. */

@@ -120,12 +120,8 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
      * only the pods tell whether one that was made anew has data.
      */
     private boolean areClaimsWhole() {
-        VolumeClaims claims = VolumeClaims.of(cache.claims(), notedVolumes());
+        VolumeClaims claims = VolumeClaims.of(cache.claims(), cache.resource().recordedVolumes());
         return claims.deleted().isEmpty() && claims.renewed().isEmpty();
-    }
-
-    private List<String> notedVolumes() {
-        return cache.resource().known().map(OwnObject::volumes).orElse(List.of());
     }
 
     private List<ClusterObject> pods() {
@@ -207,8 +203,7 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
     String retain(TenantRecord from) {
         SecretTexts secrets = cache.readSecrets();
         String name = cache.names().authority(Authority.CLUSTER);
-        Optional<ClusterObject> authority =
-                Optional.ofNullable(secrets.secrets().get(name));
+        Optional<ClusterObject> authority = secrets.clusterAuthority();
         if (lacksClusterAuthority(secrets)) {
             throw new HcpException(
                     ErrorKind.PKI_DAMAGED,
@@ -236,7 +231,7 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
 
     /** Whether the Secret is gone on which retained data is recorded, while other authorities or keys are there. */
     static boolean lacksClusterAuthority(SecretTexts secrets) {
-        return !secrets.secrets().containsKey(secrets.names().authority(Authority.CLUSTER))
+        return secrets.clusterAuthority().isEmpty()
                 && secrets.secrets().values().stream().anyMatch(SecretTexts::isIrreplaceable);
     }
 

@@ -20,7 +20,7 @@ record RetainedClaims(TenantCache cache, UnderCluster cluster, Lease lease) {
     /** Throws if a deleted claim may have data: it would go with its pod. */
     void beforeMembersStop() {
         List<ClusterObject> claims = cache.claims();
-        VolumeClaims volumes = VolumeClaims.of(claims, recorded());
+        VolumeClaims volumes = VolumeClaims.of(claims, cache.resource().recordedVolumes());
         Set<String> withData = withData(volumes);
         List<String> deleted =
                 volumes.deleted().stream().filter(withData::contains).toList();
@@ -36,15 +36,12 @@ record RetainedClaims(TenantCache cache, UnderCluster cluster, Lease lease) {
 
     /** For a StatefulSet that is gone already, as after a deletion in the foreground. */
     void afterMembersStopped() {
-        if (!recorded().isEmpty()) {
+        List<String> recorded = cache.resource().recordedVolumes();
+        if (!recorded.isEmpty()) {
             List<ClusterObject> claims = cache.claims();
-            VolumeClaims volumes = VolumeClaims.of(claims, recorded());
+            VolumeClaims volumes = VolumeClaims.of(claims, recorded);
             recordEmpty(claims, volumes, withData(volumes));
         }
-    }
-
-    private List<String> recorded() {
-        return cache.resource().known().map(OwnObject::volumes).orElse(List.of());
     }
 
     /** The names of the recorded claims, and of new ones whose members are ready. */

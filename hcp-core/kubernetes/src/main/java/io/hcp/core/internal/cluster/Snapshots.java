@@ -21,7 +21,6 @@ import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.TenantKeys;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
-import io.hcp.pki.Authority;
 import io.hcp.pki.TenantPki;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -104,9 +103,7 @@ record Snapshots(TenantCache cache, UnderCluster cluster, Time time, RandomGener
     private boolean hasServedFromOwnEtcd(TenantRecord tenant) {
         return !tenant.bootstrapped()
                 && tenant.spec().dataStore().name().isEmpty()
-                && Served.of(Optional.ofNullable(
-                                cache.readSecrets().secrets().get(cache.names().authority(Authority.CLUSTER))))
-                        == Served.YES;
+                && Served.of(cache.readSecrets().clusterAuthority()) == Served.YES;
     }
 
     /** With the spec that was carried out last: a later one may be refused by a restore, and nobody can correct it in a snapshot. */

@@ -18,7 +18,6 @@ import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
-import io.hcp.pki.Authority;
 import io.hcp.pki.PkiContent;
 import io.hcp.pki.RenewalPolicy;
 import io.hcp.pki.TenantPki;
@@ -170,7 +169,7 @@ final class TenantCache {
 
     /** Returns the Secret of the cluster's authority, on which is noted what is needed when the tenant comes back. */
     Optional<ClusterObject> clusterAuthority() {
-        return Optional.ofNullable(secrets().secrets().get(names.authority(Authority.CLUSTER)));
+        return secrets().clusterAuthority();
     }
 
     /** Returns the authorities as they were read or stored last; empty if they are not known. Asks for nothing. */

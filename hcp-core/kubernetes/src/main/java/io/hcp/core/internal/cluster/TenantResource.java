@@ -68,6 +68,11 @@ final class TenantResource {
                 volumes.stream().flatMap(claim -> claim.uid().stream()).sorted().toList());
     }
 
+    /** Returns the uids of the claims that its status records, as it was read last. */
+    List<String> recordedVolumes() {
+        return known().map(OwnObject::volumes).orElse(List.of());
+    }
+
     /** Adds to a status that is to be stored which claims are the tenant's. */
     ClusterObject noting(ClusterObject object) {
         Claims found = claims;

@@ -48,7 +48,7 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
 
     /** {@return the names of the Secrets of authorities and of the service accounts' key that the tenant needs} */
     public List<String> needed() {
-        boolean shares = Optional.ofNullable(secrets.get(names.authority(Authority.CLUSTER)))
+        boolean shares = clusterAuthority()
                 .flatMap(authority -> authority.annotation(SHARED_STORE))
                 .isPresent();
         return Stream.concat(
@@ -202,5 +202,10 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
         return secret.label(ObjectMetadata.COMPONENT_LABEL)
                 .filter(ObjectMetadata::isIrreplaceable)
                 .isPresent();
+    }
+
+    /** {@return the Secret of the cluster's authority, on which facts that outlive the tenant's status are recorded} */
+    public Optional<ClusterObject> clusterAuthority() {
+        return Optional.ofNullable(secrets.get(names.authority(Authority.CLUSTER)));
     }
 }

@@ -177,8 +177,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
     }
 
     private void noteDone(Request request, String end) {
-        Optional<ClusterObject> unused = ConflictRetry.run(() ->
-                tenant(request).map(own -> cluster.objects().replace(lease, DoneOperations.with(own, request, end))));
+        new RestoreTarget(cluster, lease).edit(request, own -> DoneOperations.with(own, request, end));
     }
 
     private void requireAsked(Request request) {

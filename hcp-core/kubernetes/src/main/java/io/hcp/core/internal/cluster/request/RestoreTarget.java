@@ -14,6 +14,7 @@ import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** The tenant that a TenantOperation has begun to restore. A restore creates a missing tenant, so its retry would undo a deletion. */
 record RestoreTarget(UnderCluster cluster, Lease lease) {
@@ -49,10 +50,7 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
                     if (creates) {
                         record(request, uid);
                     }
-                    Optional<ClusterObject> unused = ConflictRetry.run(() -> cluster.objects()
-                            .get(Kind.TENANT, request.tenant())
-                            .map(own ->
-                                    cluster.objects().replace(lease, DoneOperations.withBegun(own, request, start))));
+                    edit(request, own -> DoneOperations.withBegun(own, request, start));
                     return;
                 }
             } catch (HcpException e) {
@@ -62,6 +60,13 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
                 time.pause(LOOK);
             }
         }
+    }
+
+    /** Changes the request's tenant, if it exists. */
+    void edit(Request request, UnaryOperator<ClusterObject> change) {
+        Optional<ClusterObject> unused = ConflictRetry.run(() -> cluster.objects()
+                .get(Kind.TENANT, request.tenant())
+                .map(own -> cluster.objects().replace(lease, change.apply(own))));
     }
 
     private void record(Request request, Optional<String> uid) {
