@@ -24,6 +24,7 @@ public final class Programs {
     private static final String METALLB_VERSION = "0.16.1";
     private static final String KUBE_ROUTER_VERSION = "2.1.0";
     private static final String CLOUDNATIVE_PG_VERSION = "1.30.2";
+    private static final String BARMAN_CLOUD_VERSION = "0.15.0";
     private static final String VERSITYGW_VERSION = "1.8.0";
 
     private Programs() {}
@@ -66,7 +67,8 @@ public final class Programs {
             case "metallb-controller", "metallb-speaker" -> METALLB_VERSION;
             case "kube-router" -> KUBE_ROUTER_VERSION;
             case "cloudnative-pg" -> CLOUDNATIVE_PG_VERSION;
-            case "versitygw" -> VERSITYGW_VERSION;
+            case "barman-cloud" -> BARMAN_CLOUD_VERSION;
+ case "versitygw" -> VERSITYGW_VERSION;
             default -> KUBERNETES_VERSION;
         };
     }

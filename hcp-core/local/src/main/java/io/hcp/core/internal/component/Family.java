@@ -27,6 +27,7 @@ enum Family {
     METALLB(List.of("metallb-controller", "metallb-speaker"), List.of("0.16.1")),
     KUBE_ROUTER(List.of("kube-router"), List.of("2.1.0")),
     CLOUDNATIVE_PG(List.of("cloudnative-pg"), List.of("1.30.2")),
+    BARMAN_CLOUD(List.of("barman-cloud"), List.of("0.15.0")),
     VERSITYGW(List.of("versitygw"), List.of("1.8.0"));
 
     /**

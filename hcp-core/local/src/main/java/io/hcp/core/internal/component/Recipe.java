@@ -70,7 +70,7 @@ record Recipe(Family family, String version) {
             case "konnectivity-agent" -> "agent";
             case "metallb-controller" -> "controller";
             case "metallb-speaker" -> "speaker";
-            case "cloudnative-pg" -> "manager";
+            case "cloudnative-pg", "barman-cloud" -> "manager";
             default -> program.name();
         };
     }
@@ -101,7 +101,8 @@ record Recipe(Family family, String version) {
             case METALLB -> "go.universe.tf/metallb/" + builtName(program);
             case KUBE_ROUTER -> "github.com/cloudnativelabs/kube-router/v2/cmd/kube-router";
             case CLOUDNATIVE_PG -> CLOUDNATIVE_PG + "/cmd/" + builtName(program);
-            case VERSITYGW -> "github.com/versity/versitygw/cmd/versitygw";
+            case BARMAN_CLOUD -> "github.com/cloudnative-pg/plugin-barman-cloud/cmd/" + builtName(program);
+ case VERSITYGW -> "github.com/versity/versitygw/cmd/versitygw";
         };
     }
 
