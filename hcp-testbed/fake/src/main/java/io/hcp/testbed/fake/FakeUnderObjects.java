@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
@@ -73,7 +74,13 @@ final class FakeUnderObjects implements ClusterObjects {
         }
         while (!condition.test(seen) && world.time().nanoTime() < deadline) {
             world.time().pause(poll(world.time().nanoTime() - begun));
-            seen = look(kind, name);
+            Optional<ClusterObject> now = look(kind, name);
+            boolean unwatched = now.filter(
+                            object -> object.label(ObjectMetadata.TENANT_LABEL).isEmpty())
+                    .isPresent();
+            if (!unwatched || world.time().nanoTime() >= deadline) { // the real watch has the objects of tenants alone
+                seen = now;
+            }
         }
         return seen;
     }

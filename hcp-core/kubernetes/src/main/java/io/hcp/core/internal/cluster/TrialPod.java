@@ -4,6 +4,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.render.ImageTrialObject;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,7 @@ record TrialPod(UnderCluster cluster, Time time, Consumer<Optional<Finding>> wai
     /** The kubelet tries again after 10 and after 30 seconds: a registry may fail for a moment. */
     private static final Duration PATIENCE = Duration.ofSeconds(45);
 
+    private static final Duration POLL = Duration.ofSeconds(1);
     private static final Set<String> NOT_STARTED = Set.of("StartError", "ContainerCannotRun");
 
     /**
@@ -80,6 +82,9 @@ record TrialPod(UnderCluster cluster, Time time, Consumer<Optional<Finding>> wai
     }
 
     private Optional<ClusterObject> await(ClusterObject known, long deadline, Predicate<ClusterObject> done) {
+        if (known.label(ObjectMetadata.TENANT_LABEL).isEmpty()) {
+            return poll(known, deadline, done);
+        }
         return cluster.objects()
                 .await(
                         known.kind(),
@@ -87,6 +92,16 @@ record TrialPod(UnderCluster cluster, Time time, Consumer<Optional<Finding>> wai
                         Optional.of(known),
                         time.left(deadline),
                         found -> found.filter(done).isPresent());
+    }
+
+    /** Only the objects of tenants are watched. */
+    private Optional<ClusterObject> poll(ClusterObject known, long deadline, Predicate<ClusterObject> done) {
+        Optional<ClusterObject> seen = Optional.of(known);
+        while (seen.filter(done).isEmpty() && !time.left(deadline).isZero()) {
+            time.pause(POLL);
+            seen = cluster.objects().get(known.kind(), known.name());
+        }
+        return seen;
     }
 
     /** Whether its pod is there, or is refused. */
