@@ -20,6 +20,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -83,11 +84,13 @@ public final class DataStoreFile {
             DataStoreSnapshot snapshot = extract(database);
             long higher = UnseenRevisions.since(snapshot.takenAt(), Instant.now());
             String cluster = members.entrySet().stream().map(Object::toString).collect(Collectors.joining(","));
+            String token = UUID.randomUUID().toString(); // gives other ids, so that no member of before can join
             Path log = partial.resolve("etcdutl.log");
             for (Map.Entry<String, URI> member : members.entrySet()) {
                 List<String> options = List.of(
                         "--name=" + member.getKey(),
                         "--initial-cluster=" + cluster,
+                        "--initial-cluster-token=" + token,
                         "--initial-advertise-peer-urls=" + member.getValue());
                 new EtcdUtl(etcdutl, log).restore(database, partial.resolve(member.getKey()), higher, options);
             }

@@ -34,6 +34,16 @@ public abstract class EtcdKeysContract extends EtcdContract {
                 .containsExactly(value(0), value(1), value(2), entry("/a/3", "changed"), entry("/a/5", "new"));
     }
 
+    @Test
+    void putAndDelete_requestAboveTheLimit_isRefused() {
+        String large = "/a/" + " ".repeat(1_600_000);
+
+        assertFails(ErrorKind.BLOCKED, () -> keys().put(List.of(entry("/a/1", large))))
+                .hasMessageContaining("request is too large");
+        assertFails(ErrorKind.BLOCKED, () -> keys().delete(new KeyRange(Octets.utf8(large), Octets.utf8("/a/!"))))
+                .hasMessageContaining("request is too large");
+    }
+
     private static KeyValue value(int number) {
         return entry("/a/" + number, "value " + number);
     }

@@ -236,6 +236,30 @@ class RestoreTest {
         assertThat(objects(world, NAME)).containsExactly(PODS + "one=pod");
     }
 
+    /** kine takes 2 MiB. */
+    @Test
+    @Tag("remedy")
+    void restore_objectIsTooLargeForTheTarget_isRefusedFirstAndWorksWithAHigherLimit() {
+        FakeWorld world = Scenario.sharingWorld();
+        Samples.create(world, ACME);
+        world.etcdOf(NAME).store(new KeyValue(Octets.utf8(PODS + "large"), Octets.of(new byte[1_600_000]), 0));
+        SnapshotFile snapshot = snapshot(world);
+        SnapshotFile shared = snapshot.into(store -> store.name(Scenario.STORE));
+        world.etcd().laterBy(1_000_000_000);
+
+        for (SnapshotFile moved : List.of(shared, snapshot.into(ownEtcd -> {}))) {
+            elsewhere(
+                    world,
+                    hcp -> assertThat(failure(() -> hcp.restore("copy", moved)))
+                            .hasMessageContaining("pods/large")
+                            .hasMessageContaining("raise max-request-bytes"));
+        }
+        assertThat(world.tenants()).containsExactly(NAME);
+
+        world.etcd().requestLimit(2 << 20);
+        elsewhere(world, hcp -> hcp.restore("copy", shared).awaitReady(SOON));
+    }
+
     /** The original may serve, known to another machine alone. */
     @Test
     void restore_dataOfAnUnknownTenantIsThere_isLeftAlone() {

@@ -16,9 +16,11 @@ import io.hcp.core.SnapshotKey;
 import io.hcp.core.internal.blueprint.Ports;
 import io.hcp.core.internal.snapshot.KeyExport;
 import io.hcp.core.internal.snapshot.KeyImport;
+import io.hcp.core.internal.snapshot.KeySpace;
 import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotReader;
 import io.hcp.core.internal.snapshot.SnapshotSource;
+import io.hcp.core.internal.snapshot.TenantKeys;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.testbed.contract.ContractEtcd;
@@ -29,6 +31,7 @@ import io.hcp.testbed.fake.Fault;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -42,6 +45,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What one etcd had at a revision, another one has after the copy, whatever happens on the way. */
@@ -158,6 +162,52 @@ class SnapshotCopyTest {
                 .isInstanceOf(HcpException.class)
                 .hasMessageContaining("the datastore forgot revision 202 before the snapshot was complete")
                 .satisfies(thrown -> assertThat(((HcpException) thrown).kind()).isEqualTo(ErrorKind.CONFLICT));
+    }
+
+    @Test
+    void export_manyPages_boundsEachAndHasKeysThatWereDeletedMeanwhile() throws IOException {
+        FakeEtcd etcd = filled(1_000);
+        List<KeyRange> ranges = new ArrayList<>();
+        try (EtcdClient client = connect(etcd, etcd.connector())) {
+            EtcdKeys watched = (EtcdKeys) Proxy.newProxyInstance(
+                    EtcdKeys.class.getClassLoader(), new Class<?>[] {EtcdKeys.class}, (proxy, method, arguments) -> {
+                        if (method.getName().equals("read")) {
+                            ranges.add((KeyRange) arguments[0]);
+                        } else if (ranges.size() == 1) {
+                            long unused = client.keys()
+                                    .delete(new KeyRange(
+                                            Octets.utf8(PREFIX + "pods/00200"), Octets.utf8(PREFIX + "pods/00500")));
+                        }
+                        return method.invoke(client.keys(), arguments);
+                    });
+
+            assertThat(new KeyExport(watched, PREFIX)
+                            .write(SnapshotCopyTest::head, KEY.recipient(), OutputStream.nullOutputStream())
+                            .keys())
+                    .isEqualTo(1_000);
+        }
+        assertThat(ranges)
+                .filteredOn(range -> range.to().equals(KeyRange.below(PREFIX).to()))
+                .hasSize(2);
+    }
+
+    @Test
+    @Tag("data-safety")
+    void replace_tenantFillsMoreThanHalfOfItsQuota_fits() {
+        FakeEtcd etcd = filled(300);
+        byte[] snapshot = export(etcd, etcd.connector());
+        List<String> before = portrait(etcd, PREFIX);
+        try (EtcdClient client = connect(etcd, etcd.connector())) {
+            etcd.quota(etcd.entries(KeyRange.all()).stream()
+                            .mapToLong(
+                                    entry -> entry.key().size() + entry.value().size())
+                            .sum()
+                    * 3
+                    / 2);
+
+            String unused = new TenantKeys(client.keys(), KeySpace.OWN).replace(open(snapshot), Instant.EPOCH);
+        }
+        assertThat(portrait(etcd, PREFIX)).isEqualTo(before);
     }
 
     @Test

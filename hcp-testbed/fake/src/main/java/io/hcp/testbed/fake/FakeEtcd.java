@@ -23,6 +23,9 @@ import java.util.stream.IntStream;
  * Thread-safe.
  */
 public final class FakeEtcd {
+    private static final long DEFAULT_REQUEST_LIMIT = 1_536 * 1_024;
+
+    private long requestLimit = DEFAULT_REQUEST_LIMIT;
     private final VirtualTime time;
     private final Optional<X509Certificate> authority;
     private final EtcdHistory history = new EtcdHistory();
@@ -220,5 +223,18 @@ public final class FakeEtcd {
      */
     public synchronized void store(KeyValue entry) {
         settled().put(List.of(entry));
+    }
+
+    /**
+     * Sets how large a write may be, as {@code --max-request-bytes} does.
+     *
+     * @param bytes default 1.5 MiB
+     */
+    public synchronized void requestLimit(long bytes) {
+        requestLimit = bytes;
+    }
+
+    synchronized long requestLimit() {
+        return requestLimit;
     }
 }

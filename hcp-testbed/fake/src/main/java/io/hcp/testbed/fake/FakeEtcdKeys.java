@@ -63,6 +63,7 @@ record FakeEtcdKeys(EtcdAccess access) implements EtcdKeys {
                     .mapToLong(
                             entry -> (long) entry.key().size() + entry.value().size())
                     .sum();
+            requireFits(more);
             if (!access.etcd().members().grow(history.bytes() + more)) {
                 throw access.refused(ErrorKind.DISK_FULL, "database space exceeded", "compact and defragment it");
             }
@@ -74,9 +75,16 @@ record FakeEtcdKeys(EtcdAccess access) implements EtcdKeys {
     @Override
     public long delete(KeyRange range) {
         return access.call("keys.delete", CallInterceptor.FailureKind.WRITE, () -> {
+            requireFits((long) range.from().size() + range.to().size());
             access.require(Access.WRITE, range);
             return access.etcd().settled().delete(range);
         });
+    }
+
+    private void requireFits(long bytes) {
+        if (bytes > access.etcd().requestLimit()) {
+            throw access.refused(ErrorKind.BLOCKED, "request is too large", "send less at once");
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -53,19 +54,18 @@ public final class EtcdShares {
     }
 
     private static Share measure(EtcdKeys keys, String tenantId, KeyRange below) {
-        long count = 0;
-        long bytes = 0;
-        KeyRange rest = below;
-        boolean more = true;
-        while (more) {
-            KeyPage page = keys.read(rest, EtcdKeys.LATEST, PAGE);
-            for (KeyValue entry : page.entries()) {
-                count++;
-                bytes += entry.key().size() + entry.value().size();
-                rest = rest.after(entry.key());
-            }
-            more = page.more();
+        KeyPage first = keys.read(below, EtcdKeys.LATEST, PAGE);
+        LongSummaryStatistics sizes = sizes(first.entries());
+        KeyPages pages = new KeyPages(keys, below, first, EtcdKeys.LATEST);
+        while (pages.hasNext()) {
+            sizes.combine(sizes(pages.next()));
         }
-        return new Share(tenantId, count, bytes);
+        return new Share(tenantId, sizes.getCount(), sizes.getSum());
+    }
+
+    private static LongSummaryStatistics sizes(List<KeyValue> entries) {
+        return entries.stream()
+                .mapToLong(entry -> entry.key().size() + entry.value().size())
+                .summaryStatistics();
     }
 }

@@ -89,6 +89,9 @@ public interface StorePart {
     static void requireFits(
             DataStores stores, TenantControlPlane tenant, Restoration restoration, boolean isNew, Instant now) {
         restoration.requireReadable(space(stores, tenant));
+        if (isNew) {
+            RequestLimit.require(restoration, tenant, of(stores, tenant));
+        }
         of(stores, tenant).filter(part -> !part.space().alone()).ifPresent(part -> {
             boolean unused = part.keys(keys -> {
                 long known = isNew
@@ -173,6 +176,11 @@ public interface StorePart {
 
     /** {@return what shows that the tenant is let in, after letting it in} */
     String admit();
+
+    /** {@return what shows that only the tenant's present login is valid, after revoking the others} */
+    default String revokeFormerLogins() {
+        return "there are no other logins";
+    }
 
     /** {@return what shows that nobody is let in any more; everything that is stored stays} */
     String exclude();

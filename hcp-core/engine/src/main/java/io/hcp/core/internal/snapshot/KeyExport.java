@@ -7,9 +7,11 @@ import io.hcp.api.etcd.EtcdKeys;
 import io.hcp.api.etcd.KeyPage;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
+import io.hcp.core.internal.datastore.KeyPages;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.LongFunction;
 
 /**
@@ -36,22 +38,21 @@ public record KeyExport(EtcdKeys keys, String prefix) {
      */
     public TenantSnapshot write(LongFunction<SnapshotHead> head, String recipient, OutputStream target)
             throws IOException {
-        KeyRange rest = KeyRange.below(prefix);
-        KeyPage page = keys.read(rest, EtcdKeys.LATEST, PAGE);
+        KeyRange range = KeyRange.below(prefix);
+        KeyPage page = keys.read(range, EtcdKeys.LATEST, PAGE);
         long revision = page.revision();
         SnapshotWriter writer = new SnapshotWriter(target, recipient, head.apply(revision));
-        add(page, writer);
-        while (page.more()) {
-            rest = rest.after(page.entries().get(page.entries().size() - 1).key());
-            page = read(rest, revision);
-            add(page, writer);
+        add(page.entries(), writer);
+        KeyPages pages = new KeyPages(keys, range, page, revision);
+        while (pages.hasNext()) {
+            add(read(pages, revision), writer);
         }
         return writer.finish();
     }
 
-    private KeyPage read(KeyRange rest, long revision) {
+    private static List<KeyValue> read(KeyPages pages, long revision) {
         try {
-            return keys.read(rest, revision, PAGE);
+            return pages.next();
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.CONFLICT) {
                 throw e;
@@ -64,9 +65,9 @@ public record KeyExport(EtcdKeys keys, String prefix) {
         }
     }
 
-    private void add(KeyPage page, SnapshotWriter writer) throws IOException {
+    private void add(List<KeyValue> entries, SnapshotWriter writer) throws IOException {
         int start = KeyRange.below(prefix).from().size();
-        for (KeyValue entry : page.entries()) {
+        for (KeyValue entry : entries) {
             if (entry.lease() == 0) {
                 byte[] key = entry.key().toByteArray();
                 writer.add(

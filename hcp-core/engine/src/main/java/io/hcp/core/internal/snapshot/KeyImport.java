@@ -54,7 +54,12 @@ public final class KeyImport {
      * @throws HcpException if the snapshot cannot be read, or as the datastore's calls do
      */
     public long replace(SnapshotReader source) {
-        Octets done = reached().orElseGet(this::begin);
+        return replace(source, () -> {});
+    }
+
+    /** Copies as {@link #replace(SnapshotReader)} does, and runs something between the removal and the first write. */
+    long replace(SnapshotReader source, Runnable emptied) {
+        Octets done = reached().orElseGet(() -> begin(emptied));
         long written = 0;
         List<KeyValue> batch = new ArrayList<>();
         int bytes = 0;
@@ -92,10 +97,11 @@ public final class KeyImport {
     }
 
     /** Until the first batch is there, nothing says that the old keys are gone. */
-    private Octets begin() {
+    private Octets begin(Runnable emptied) {
         Octets nothing = Octets.of();
         long unused = keys.put(List.of(mark(nothing)));
         KeyRemoval.removeAll(keys, objects);
+        emptied.run();
         return nothing;
     }
 

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.snapshot;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -82,12 +83,19 @@ public record TenantKeys(EtcdKeys keys, KeySpace space, LongConsumer raise) {
         }
         requireAbove(before, snapshot.head().tenant().spec().name());
         KeyImport copy = new KeyImport(keys, space.prefix(), snapshot.head().id());
-        long written = copy.replace(snapshot);
+        long written = copy.replace(snapshot, this::compact); // deleted keys count against the quota until then
+        long latest = compact();
+        copy.end();
+        return written + " keys written, now at revision " + latest;
+    }
+
+    /** Forgets the history, unless it is also that of other tenants. Returns the revision. */
+    @CanIgnoreReturnValue
+    private long compact() {
         long latest = revision();
         if (space.alone()) {
             keys.compact(latest);
         }
-        copy.end();
-        return written + " keys written, now at revision " + latest;
+        return latest;
     }
 }
