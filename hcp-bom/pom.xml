@@ -65,6 +65,11 @@
       </dependency>
       <dependency>
         <groupId>io.hcp</groupId>
+        <artifactId>hcp-datastore-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hcp</groupId>
         <artifactId>hcp-jackson</artifactId>
         <version>${project.version}</version>
       </dependency>

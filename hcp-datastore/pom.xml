@@ -14,5 +14,6 @@
   <modules>
     <module>etcd</module>
     <module>postgresql</module>
+    <module>s3</module>
   </modules>
 </project>

@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>io.hcp</groupId>
+      <artifactId>hcp-datastore-s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.hcp</groupId>
       <artifactId>hcp-micrometer</artifactId>
     </dependency>
     <dependency>

@@ -44,6 +44,11 @@
     </dependency>
     <dependency>
       <groupId>io.hcp</groupId>
+      <artifactId>hcp-datastore-s3</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.hcp</groupId>
       <artifactId>hcp-micrometer</artifactId>
       <scope>test</scope>
     </dependency>

@@ -3,6 +3,9 @@ kind: ServiceAccount
 metadata:
   name: hcp-operator
   namespace: {{ .Release.Namespace | quote }}
+  {{- with .Values.serviceAccountAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 {{- range ternary (list "hcp-operator" "hcp-operator-usage") (list "hcp-operator") .Values.usage }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

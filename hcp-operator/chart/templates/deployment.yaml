@@ -2,6 +2,14 @@
 {{- if and $exclusive (gt (int .Values.replicas) 1) }}
 {{- fail "replicas: all instances need the volume for snapshots. Remedy: set snapshots.accessMode=ReadWriteMany (with snapshots.existingClaim if the chart is installed already), or snapshots.enabled=false" }}
 {{- end }}
+{{- $bucket := .Values.bucket | default dict }}
+{{- if and $bucket.url .Values.snapshots.enabled }}
+{{- fail "bucket.url: snapshots are kept either in a bucket or on a volume. Remedy: set snapshots.enabled=false; the volume is kept" }}
+{{- end }}
+{{- $env := .Values.env | default list }}
+{{- with $bucket.region }}
+{{- $env = append $env (dict "name" "AWS_REGION" "value" .) }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -51,10 +59,26 @@ spec:
             {{- if .Values.snapshots.enabled }}
             - --snapshots=/snapshots
             {{- end }}
+            {{- with $bucket.url }}
+            - {{ printf "--bucket=%s" . | quote }}
+            {{- end }}
+            {{- with $bucket.endpoint }}
+            - {{ printf "--bucket-endpoint=%s" . | quote }}
+            {{- end }}
+            {{- if $bucket.caSecretName }}
+            - --bucket-ca=/bucket-ca/ca.crt
+            {{- end }}
+            {{- with $bucket.lockDays }}
+            - --bucket-lock-days={{ int . }}
+            {{- end }}
             {{- if .Values.usage }}
             - --usage
             {{- end }}
-          {{- with .Values.env }}
+          {{- with $bucket.secretName }}
+          envFrom:
+            - secretRef: {name: {{ . | quote -}} }
+          {{- end }}
+          {{- with $env }}
           env: {{ toJson . }}
           {{- end }}
           ports:
@@ -75,11 +99,18 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: tmp, mountPath: /tmp}
+            {{- if $bucket.caSecretName }}
+            - {name: bucket-ca, mountPath: /bucket-ca}
+            {{- end }}
             {{- if .Values.snapshots.enabled }}
             - {name: snapshots, mountPath: /snapshots}
             {{- end }}
       volumes:
         - {name: tmp, emptyDir: {}}
+        {{- with $bucket.caSecretName }}
+        - name: bucket-ca
+          secret: {secretName: {{ . | quote -}} }
+        {{- end }}
         {{- if .Values.snapshots.enabled }}
         - name: snapshots
           persistentVolumeClaim:

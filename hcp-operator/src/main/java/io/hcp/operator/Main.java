@@ -18,8 +18,19 @@ public final class Main {
             hcp-operator run [OPTIONS]     maintains the tenants of all namespaces with label hcp.io/tenants=true
               --listen=HOST:PORT           where /metrics and /healthz are served; default :8080
               --snapshots=DIRECTORY        where snapshots are kept, in a directory for each namespace
+              --bucket=s3://BUCKET/PATH    or in a bucket, with a folder for each namespace; AWS_* give region and credentials
+              --bucket-endpoint=URL        an object store other than that of AWS
+              --bucket-ca=FILE             its authorities
+              --bucket-lock-days=DAYS      locks new snapshots in compliance mode
               --usage                      also measures requests, CPU and memory of each tenant
-            hcp-operator plan NAMESPACE    prints what the operator would do with each tenant; changes nothing""";
+            hcp-operator plan NAMESPACE    prints what the operator would do with each tenant; changes nothing
+            hcp-operator recover --bucket=URL --identity=FILE [OPTIONS] [NAMESPACE[/TENANT]...]
+                                           brings the tenants of a bucket back that the cluster lacks
+              --dry-run                    only lists them
+              --before=TIME                ignores later snapshots and deletions
+              --own-etcd                   gives tenants that shared a datastore an etcd of their own
+              --new-addresses              also gives tenants without a host name new addresses
+              --parallel=TENANTS           how many at a time; default 4""";
 
     private Main() {}
 
@@ -47,6 +58,12 @@ public final class Main {
             Runtime.getRuntime()
                     .addShutdownHook(DaemonThreads.named("hcp-shutdown-").newThread(operator::close));
             new CountDownLatch(1).await();
+        }
+        if (command.equals("recover")) {
+            RecoverCommand recover = RecoverCommand.parse(arguments.subList(1, arguments.size()));
+            try (KubernetesClient client = client()) {
+                return recover.run(client, System.out);
+            }
         }
         if (command.equals("plan") && arguments.size() == 2) {
             return plan(arguments.get(1));

@@ -8,12 +8,14 @@ import io.hcp.core.KubernetesBackend;
 import io.hcp.core.SnapshotDirectory;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+import io.hcp.datastore.s3.S3Bucket;
 import io.hcp.micrometer.TenantMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,7 @@ final class ManagedNamespace implements AutoCloseable {
     private final KubernetesClient client;
     private final String name;
     private final OperatorOptions options;
+    private final Optional<S3Bucket> bucket;
     private final NamespaceRights rights;
     private final CompositeMeterRegistry meters = new CompositeMeterRegistry();
 
@@ -38,7 +41,13 @@ final class ManagedNamespace implements AutoCloseable {
 
     private record Maintenance(HostedControlPlanes hcp, TenantMetrics metrics) {}
 
-    ManagedNamespace(KubernetesClient client, String name, OperatorOptions options, MeterRegistry registry) {
+    ManagedNamespace(
+            KubernetesClient client,
+            String name,
+            OperatorOptions options,
+            Optional<S3Bucket> bucket,
+            MeterRegistry registry) {
+        this.bucket = bucket;
         this.client = client;
         this.name = name;
         this.options = options;
@@ -85,8 +94,12 @@ final class ManagedNamespace implements AutoCloseable {
         }
         HostedControlPlanes hcp = HostedControlPlanes.on(backend(client, name), new OperationCounter());
         try {
-            options.snapshots()
-                    .ifPresentOrElse(all -> hcp.maintain(SnapshotDirectory.at(all.resolve(name))), hcp::maintain);
+            if (bucket.isPresent()) {
+                hcp.maintain(BucketOptions.snapshots(bucket.get(), name));
+            } else {
+                options.snapshots()
+                        .ifPresentOrElse(all -> hcp.maintain(SnapshotDirectory.at(all.resolve(name))), hcp::maintain);
+            }
         } catch (RuntimeException e) {
             hcp.close();
             throw e;

@@ -8,7 +8,9 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.resource.InstalledObject;
 import io.hcp.core.internal.cluster.resource.InstalledObjects;
 import io.hcp.core.internal.threads.DaemonThreads;
+import io.hcp.datastore.s3.S3Bucket;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,11 +23,12 @@ import org.slf4j.LoggerFactory;
 
 /** Follows the labelled namespaces, and has each one maintained for as long as the operator has rights in it. Thread-safe. */
 final class Operator implements AutoCloseable {
-    private static final String LABEL = "hcp.io/tenants";
+    static final String LABEL = "hcp.io/tenants";
     private static final Logger LOG = LoggerFactory.getLogger(Operator.class);
 
     private final KubernetesClient client;
     private final OperatorOptions options;
+    private final Optional<S3Bucket> bucket;
     private final MetricsEndpoint metrics;
     private final SharedIndexInformer<Namespace> labelled;
     private final Map<String, ManagedNamespace> namespaces = new ConcurrentHashMap<>();
@@ -37,6 +40,7 @@ final class Operator implements AutoCloseable {
     private Operator(KubernetesClient client, OperatorOptions options) {
         this.client = client;
         this.options = options;
+        this.bucket = options.bucket().map(BucketOptions::open);
         this.labelled = client.namespaces()
                 .withLabel(LABEL, "true")
                 .runnableInformer(0)
@@ -76,7 +80,7 @@ final class Operator implements AutoCloseable {
         labelled.getStore()
                 .listKeys()
                 .forEach(name -> namespaces.computeIfAbsent(
-                        name, any -> new ManagedNamespace(client, name, options, metrics.registry())));
+                        name, any -> new ManagedNamespace(client, name, options, bucket, metrics.registry())));
         namespaces.forEach((name, namespace) -> {
             if (syncing.add(name)) {
                 workers.execute(() -> sync(name, namespace));
@@ -110,5 +114,6 @@ final class Operator implements AutoCloseable {
                 .join();
         workers.shutdownNow();
         metrics.close();
+        bucket.ifPresent(S3Bucket::close);
     }
 }

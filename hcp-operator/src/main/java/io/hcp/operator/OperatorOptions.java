@@ -11,7 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The options of {@code hcp-operator run}. */
-record OperatorOptions(InetSocketAddress listen, Optional<Path> snapshots, boolean usage) {
+record OperatorOptions(
+        InetSocketAddress listen, Optional<Path> snapshots, Optional<BucketOptions> bucket, boolean usage) {
     private static final Pattern ADDRESS = Pattern.compile("(.*):(\\d{1,5})");
     private static final int DEFAULT_PORT = 8080;
     private static final int LAST_PORT = 65_535;
@@ -20,8 +21,12 @@ record OperatorOptions(InetSocketAddress listen, Optional<Path> snapshots, boole
         InetSocketAddress listen = new InetSocketAddress(DEFAULT_PORT);
         Optional<Path> snapshots = Optional.empty();
         boolean usage = false;
+        Optional<BucketOptions> bucket = BucketOptions.parse(arguments);
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
+            if (BucketOptions.isOption(argument)) {
+                continue;
+            }
             if (argument.startsWith("--listen=")) {
                 listen = address(value);
             } else if (argument.startsWith("--snapshots=")) {
@@ -29,10 +34,14 @@ record OperatorOptions(InetSocketAddress listen, Optional<Path> snapshots, boole
             } else if (argument.equals("--usage")) {
                 usage = true;
             } else {
-                throw invalid("option", argument, "use --listen=HOST:PORT, --snapshots=DIRECTORY or --usage");
+                throw invalid(
+                        "option", argument, "use --listen=HOST:PORT, --snapshots=DIRECTORY, --bucket=URL or --usage");
             }
         }
-        return new OperatorOptions(listen, snapshots, usage);
+        if (bucket.isPresent() && snapshots.isPresent()) {
+            throw invalid("--snapshots", snapshots.get().toString(), "use either this or --bucket");
+        }
+        return new OperatorOptions(listen, snapshots, bucket, usage);
     }
 
     private static InetSocketAddress address(String text) {
@@ -53,7 +62,7 @@ record OperatorOptions(InetSocketAddress listen, Optional<Path> snapshots, boole
         return directory;
     }
 
-    private static InvalidSpecException invalid(String option, String value, String remedy) {
+    static InvalidSpecException invalid(String option, String value, String remedy) {
         return new InvalidSpecException(Problem.of("OptionInvalid", option, value, remedy));
     }
 }

@@ -18,8 +18,14 @@ class ArchitectureTest {
         noClasses().that().doNotBelongToAnyOf(Main.class).should().bePublic().check(MODULE);
     }
 
+    /** An administrator runs {@code recover}. */
     @Test
     void module_installing_isLeftToTheAdministrator() {
-        noClasses().should().callMethod(HostedControlPlanes.class, "install").check(MODULE);
+        noClasses()
+                .that()
+                .doNotBelongToAnyOf(RecoverCommand.class)
+                .should()
+                .callMethod(HostedControlPlanes.class, "install")
+                .check(MODULE);
     }
 }

@@ -17,7 +17,7 @@ class OperatorOptionsTest {
     @Test
     void parse_nothing_hasTheDefaults() {
         assertThat(OperatorOptions.parse(List.of()))
-                .isEqualTo(new OperatorOptions(new InetSocketAddress(8080), Optional.empty(), false));
+                .isEqualTo(new OperatorOptions(new InetSocketAddress(8080), Optional.empty(), Optional.empty(), false));
     }
 
     @Test
@@ -38,6 +38,10 @@ class OperatorOptionsTest {
         "--snapshots=, that exists",
         "--snapshots=pom.xml, that exists",
         "--usage=false, or --usage",
+        "--bucket=backups, s3://backups/tenants",
+        "--bucket-endpoint=https://objects.example.com, add --bucket",
+        "--bucket-lock-days=0, 1 or more",
+        "--bucket-colour=red, or --usage",
         "tenants, or --usage"
     })
     void parse_invalidOption_namesTheRemedy(String argument, String remedy) {

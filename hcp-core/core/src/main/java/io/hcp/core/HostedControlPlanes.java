@@ -315,6 +315,19 @@ public final class HostedControlPlanes implements AutoCloseable {
      * @throws HcpException with kind {@code UNSUPPORTED} on the local backend, which has no such objects
      */
     public void maintain(SnapshotDirectory snapshots) {
+        answerRequests(snapshots);
+    }
+
+    /**
+     * Does what {@link #maintain(SnapshotDirectory)} does, with snapshots in a bucket.
+     *
+     * @param snapshots the same bucket in all processes that maintain these tenants
+     */
+    public void maintain(SnapshotBucket snapshots) {
+        answerRequests(snapshots);
+    }
+
+    private void answerRequests(SnapshotPlace snapshots) {
         if (engine.backend().maintained().filter(place -> !place.hasRequests()).isPresent()) {
             throw new HcpException(
                     ErrorKind.UNSUPPORTED,

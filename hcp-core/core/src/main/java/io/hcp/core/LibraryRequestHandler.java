@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param hcp what to call
  * @param snapshots where snapshots are
  */
-record LibraryRequestHandler(HostedControlPlanes hcp, SnapshotDirectory snapshots) implements RequestHandler {
+record LibraryRequestHandler(HostedControlPlanes hcp, SnapshotPlace snapshots) implements RequestHandler {
     @Override
     public Written snapshot(String tenant, String recipient) {
         ControlPlane found = hcp.get(tenant)
@@ -31,8 +31,11 @@ record LibraryRequestHandler(HostedControlPlanes hcp, SnapshotDirectory snapshot
 
     @Override
     public Operation restore(String tenant, String file, String identity, Optional<String> digest) {
-        SnapshotFile snapshot = SnapshotFile.of(snapshots.find(file), identity);
-        return hcp.restore(tenant, digest.map(snapshot::withDigest).orElse(snapshot))
+        return snapshots
+                .restore(hcp, tenant, file, path -> {
+                    SnapshotFile snapshot = SnapshotFile.of(path, identity);
+                    return digest.map(snapshot::withDigest).orElse(snapshot);
+                })
                 .operation()
                 .orElseThrow();
     }
@@ -40,5 +43,10 @@ record LibraryRequestHandler(HostedControlPlanes hcp, SnapshotDirectory snapshot
     @Override
     public Operation restore(String tenant, Instant moment, Runnable confirm) {
         return new PointInTime(hcp).restore(tenant, moment, confirm).operation().orElseThrow();
+    }
+
+    @Override
+    public Optional<Runnable> afterDeletion(String tenant) {
+        return snapshots.afterDeletion(tenant);
     }
 }

@@ -26,7 +26,7 @@ public final class LocalOptions {
     private ResolverSettings programs;
     private Optional<EtcdConnector> etcd = Optional.empty();
     private Optional<PostgresqlConnector> postgresql = Optional.empty();
-    private Optional<SnapshotDirectory> snapshots = Optional.empty();
+    private Optional<SnapshotPlace> snapshots = Optional.empty();
     private HcpListener listener = HcpListener.NONE;
 
     LocalOptions(Map<String, String> environment, Path home) {
@@ -143,6 +143,18 @@ public final class LocalOptions {
     @CanIgnoreReturnValue
     public LocalOptions snapshots(SnapshotDirectory directory) {
         snapshots = Optional.of(directory);
+        return this;
+    }
+
+    /**
+     * Does what {@link #snapshots(SnapshotDirectory)} does, with a bucket.
+     *
+     * @param bucket where last snapshots go
+     * @return these options
+     */
+    @CanIgnoreReturnValue
+    public LocalOptions snapshots(SnapshotBucket bucket) {
+        snapshots = Optional.of(bucket);
         return this;
     }
 

@@ -26,7 +26,7 @@ final class PointInTime {
             try {
                 return restore(tenant, moment, confirm, file);
             } catch (IOException | RuntimeException e) {
-                Files.delete(file);
+                Files.deleteIfExists(file);
                 throw e;
             }
         } catch (IOException e) {
@@ -43,11 +43,7 @@ final class PointInTime {
         SnapshotKey key = SnapshotKey.generate();
         TenantSnapshot unused = tenant.snapshot(moment, Files.newOutputStream(file), key.recipient());
         confirm.run();
-        ControlPlane restored = hcp.restore(tenant.spec().name(), SnapshotFile.of(file, key.identity()));
-        var unusedEnd = restored.operation()
-                .orElseThrow()
-                .completion()
-                .whenComplete((done, failure) -> file.toFile().delete());
-        return restored;
+        return TemporarySnapshot.restore(
+                hcp, tenant.spec().name(), file, past -> SnapshotFile.of(past, key.identity()));
     }
 }

@@ -30,17 +30,22 @@ final class SnapshotDigest {
         return PREFIX + HexFormat.of().formatHex(digest.digest());
     }
 
+    /** Reads the rest of a file. */
+    static String of(SeekableByteChannel content) throws IOException {
+        MessageDigest found = newDigest();
+        ByteBuffer part = ByteBuffer.allocate(BUFFER);
+        while (content.read(part) >= 0) {
+            found.update(part.flip());
+            part.clear();
+        }
+        return text(found);
+    }
+
     /** Opens a file if it has the digest. What is read afterwards is from the same file, also if another one has its name by then. */
     static SeekableByteChannel open(Path file, String digest) throws IOException {
         SeekableByteChannel content = Files.newByteChannel(file);
         try {
-            MessageDigest found = newDigest();
-            ByteBuffer part = ByteBuffer.allocate(BUFFER);
-            while (content.read(part) >= 0) {
-                found.update(part.flip());
-                part.clear();
-            }
-            if (!digest.equals(text(found))) {
+            if (!digest.equals(of(content))) {
                 throw new HcpException(
                         ErrorKind.SNAPSHOT_UNREADABLE,
                         "file " + file + " is not the snapshot that was taken: its digest is not " + digest,

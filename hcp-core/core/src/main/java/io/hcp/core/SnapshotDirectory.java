@@ -3,15 +3,14 @@ package io.hcp.core;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.TenantSnapshot;
-import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.gateway.SnapshotShelf;
 import io.hcp.core.internal.gateway.SnapshotShelf.Written;
 import io.hcp.pki.PrivateFiles;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,17 +20,15 @@ import java.nio.file.StandardOpenOption;
 import java.security.DigestOutputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Snapshots in a directory, one file each: {@code TENANT-TIME-ID.age}. What has such a name is complete. Several processes may
  * use one directory. Tenants that had the same name one after the other are told apart by their {@code tenantId}. Thread-safe.
  */
-public final class SnapshotDirectory {
+public final class SnapshotDirectory extends SnapshotPlace {
     private static final String PARTIAL = ".partial";
 
     /** Nobody who still writes is silent for so long. */
@@ -72,27 +69,32 @@ public final class SnapshotDirectory {
         return "SnapshotDirectory[" + directory + "]";
     }
 
-    Written write(ControlPlane tenant, String recipient) {
-        return keep(target -> tenant.snapshot(target, recipient), false);
+    @Override
+    Written keep(SnapshotShelf.Writer writer, boolean last) {
+        Stored<TenantSnapshot> file = store(writer::write, taken -> SnapshotName.of(taken, last));
+        return new Written(file.name(), file.about(), file.digest());
     }
 
-    /** Keeps the last one of a tenant, which no newer one of a tenant of the same name takes the place of. */
-    Written keepLast(SnapshotShelf.Writer writer) {
-        return keep(writer, true);
+    /** Writes a snapshot of any kind, and tells what it has. */
+    interface Content<T> {
+        T write(OutputStream target) throws IOException;
     }
 
-    private Written keep(SnapshotShelf.Writer writer, boolean last) {
+    /** A file that is on the disk. */
+    record Stored<T>(String name, T about, String digest) {}
+
+    <T> Stored<T> store(Content<T> content, Function<T, String> naming) {
         PrivateFiles.createDirectories(directory);
         files().filter(SnapshotDirectory::isAbandoned).forEach(SnapshotDirectory::delete);
         try {
             Path partial = Files.createTempFile(directory, ".", PARTIAL);
             try {
                 DigestOutputStream target = new DigestOutputStream(new Durable(partial), SnapshotDigest.newDigest());
-                TenantSnapshot taken = writer.write(target);
-                String name = SnapshotName.of(taken, last);
+                T taken = content.write(target);
+                String name = naming.apply(taken);
                 Path unused = Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
                 PrivateFiles.sync(directory);
-                return new Written(name, taken, SnapshotDigest.text(target.getMessageDigest()));
+                return new Stored<>(name, taken, SnapshotDigest.text(target.getMessageDigest()));
             } finally {
                 Files.deleteIfExists(partial);
             }
@@ -115,15 +117,6 @@ public final class SnapshotDirectory {
      */
     public SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep) {
         return new SnapshotSchedule(this, hcp::list, recipient, interval, keep).begin();
-    }
-
-    /** When the newest of this very tenant was taken, to the second; snapshots dated in the future are ignored. */
-    Optional<Instant> newest(TenantControlPlane tenant, Instant now) {
-        return replaceable(tenant.name(), now)
-                .filter(snapshot ->
-                        snapshot.tenantId().isEmpty() || snapshot.tenantId().equals(tenant.tenantId()))
-                .map(SnapshotName::takenAt)
-                .max(Comparator.naturalOrder());
     }
 
     /**
@@ -149,29 +142,28 @@ public final class SnapshotDirectory {
      */
     @CanIgnoreReturnValue
     public List<Path> retain(String tenant, int newest) {
-        List<Path> old =
-                replaceable(tenant, Instant.now())
-                        .collect(Collectors.groupingBy(SnapshotName::tenantId))
-                        .values()
-                        .stream()
-                        .flatMap(all -> all.stream()
-                                .sorted(Comparator.comparing(SnapshotName::takenAt)
-                                        .reversed())
-                                .skip(Math.max(0, newest)))
-                        .map(SnapshotName::file)
-                        .sorted()
-                        .toList();
+        List<Path> old = outdated(tenant, newest);
         old.forEach(SnapshotDirectory::delete);
         return old;
     }
 
-    private Stream<SnapshotName> replaceable(String tenant, Instant now) {
-        return named(tenant).filter(snapshot -> !snapshot.last() && !snapshot.isInFuture(now));
+    @Override
+    void prune(String tenant, int newest) {
+        retain(tenant, newest);
     }
 
-    private Stream<SnapshotName> named(String tenant) {
-        return files().flatMap(file -> SnapshotName.of(file).stream())
-                .filter(snapshot -> snapshot.tenant().equals(tenant));
+    @Override
+    Stream<SnapshotName> named(String tenant) {
+        return all().filter(snapshot -> snapshot.tenant().equals(tenant));
+    }
+
+    Stream<SnapshotName> all() {
+        return files().flatMap(file -> SnapshotName.of(file).stream());
+    }
+
+    @Override
+    ControlPlane restore(HostedControlPlanes hcp, String tenant, String name, Function<Path, SnapshotFile> opening) {
+        return hcp.restore(tenant, opening.apply(find(name)));
     }
 
     private static void delete(Path file) {
@@ -182,17 +174,14 @@ public final class SnapshotDirectory {
         }
     }
 
+    @Override
     void delete(String name) {
         delete(find(name));
     }
 
     /** Of a name that is read from elsewhere nothing is expected: it leads to no other file than a snapshot of this directory. */
     Path find(String name) {
-        boolean plain = name.indexOf('/') < 0 && name.indexOf('\0') < 0;
-        if (!plain || SnapshotName.of(Path.of(name)).isEmpty()) {
-            throw new HcpException(
-                    ErrorKind.NOT_FOUND, "\"" + name + "\" is no snapshot", "use a name that ends with .age");
-        }
+        SnapshotName.require(name);
         return directory.resolve(name);
     }
 

@@ -53,7 +53,11 @@ public final class SnapshotFile {
         return new SnapshotFile(
                 file,
                 new SnapshotSource(
-                        source.name(), () -> SnapshotDigest.open(file, digest), source.identity(), source.dataStore()));
+                        source.name(),
+                        () -> SnapshotDigest.open(file, digest),
+                        source.identity(),
+                        source.dataStore(),
+                        source.addresses()));
     }
 
     /**
@@ -68,7 +72,12 @@ public final class SnapshotFile {
         dataStore.accept(builder);
         return new SnapshotFile(
                 file,
-                new SnapshotSource(source.name(), source.content(), source.identity(), Optional.of(builder.build())));
+                new SnapshotSource(
+                        source.name(),
+                        source.content(),
+                        source.identity(),
+                        Optional.of(builder.build()),
+                        source.addresses()));
     }
 
     /**
@@ -81,6 +90,12 @@ public final class SnapshotFile {
      */
     public TenantSnapshot verify() {
         return source.read(SnapshotReader::verify);
+    }
+
+    SnapshotFile at(SnapshotSource.Addresses addresses) {
+        return new SnapshotFile(
+                file,
+                new SnapshotSource(source.name(), source.content(), source.identity(), source.dataStore(), addresses));
     }
 
     SnapshotSource source() {

@@ -1,6 +1,9 @@
 package io.hcp.core;
 
+import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.TenantSnapshot;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -8,6 +11,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,7 +26,9 @@ import java.util.regex.Pattern;
  * @param last whether the tenant left it when it was deleted
  */
 record SnapshotName(Path file, String tenant, Instant takenAt, Optional<String> tenantId, boolean last) {
-    private static final DateTimeFormatter TIME =
+    private static final String DATA_STORE = ".datastore";
+
+    static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
     private static final Pattern NAME =
             Pattern.compile("(?<tenant>.+)-(?<time>\\d{8}T\\d{6}Z)-(?<id>[a-z0-9]+)(?<last>\\.last)?\\.age");
@@ -41,6 +47,33 @@ record SnapshotName(Path file, String tenant, Instant takenAt, Optional<String> 
                         taken.id(),
                         taken.tenantId().isEmpty() ? "" : "0" + taken.tenantId(),
                         last ? ".last" : "");
+    }
+
+    /** Snapshots of a whole datastore are named like those of a tenant with this name; names of tenants have no dot. */
+    static String ofDataStore(String store) {
+        return store + DATA_STORE;
+    }
+
+    static String of(DataStoreSnapshot taken) {
+        String id = UUID.randomUUID().toString().substring(0, 8).replace('0', 'z');
+        return "%s-%s-%s.age".formatted(ofDataStore(taken.dataStore()), TIME.format(taken.takenAt()), id);
+    }
+
+    /** Throws unless a name that was read from elsewhere is that of a snapshot, and leads to no other place. */
+    static void require(String name) {
+        boolean plain = name.indexOf('/') < 0 && name.indexOf('\0') < 0;
+        if (!plain || of(Path.of(name)).isEmpty()) {
+            throw new HcpException(
+                    ErrorKind.NOT_FOUND, "\"" + name + "\" is no snapshot", "use a name that ends with .age");
+        }
+    }
+
+    boolean isOfDataStore() {
+        return tenant.endsWith(DATA_STORE);
+    }
+
+    String name() {
+        return String.valueOf(file.getFileName());
     }
 
     /** Returns empty if the file is no snapshot. */

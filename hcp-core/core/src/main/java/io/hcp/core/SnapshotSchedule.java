@@ -5,19 +5,22 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.spec.form.Problems;
 import io.hcp.core.internal.spec.rules.LifecycleRules;
 import io.hcp.core.internal.threads.DaemonThreads;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Snapshots that are taken again and again, from {@link SnapshotDirectory#schedule}. Thread-safe. */
+/** Snapshots that are taken again and again, from {@link SnapshotDirectory#schedule} or {@link SnapshotBucket#schedule}. Thread-safe. */
 public final class SnapshotSchedule implements AutoCloseable {
     private static final Duration SHORTEST = Duration.ofMinutes(1);
 
@@ -27,20 +30,36 @@ public final class SnapshotSchedule implements AutoCloseable {
     private static final int LOOKS = 20;
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotSchedule.class);
 
-    private final SnapshotDirectory directory;
-    private final Supplier<List<ControlPlane>> tenants;
-    private final String recipient;
+    private final SnapshotPlace place;
+    private final Supplier<List<Subject>> subjects;
     private final Duration interval;
     private final int keep;
     private final ScheduledExecutorService looks =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("hcp-snapshots-"));
 
+    /** For each subject, when its newest snapshot was taken; or when it was first seen, if it has none or that is not known. */
+    private final Map<String, Instant> since = new ConcurrentHashMap<>();
+
+    /** A tenant or a datastore, and what takes a snapshot of it and returns the name. */
+    record Subject(String name, Optional<String> tenantId, Supplier<String> take) {}
+
     SnapshotSchedule(
-            SnapshotDirectory directory,
-            Supplier<List<ControlPlane>> tenants,
-            String recipient,
-            Duration interval,
-            int keep) {
+            SnapshotPlace place, Supplier<List<ControlPlane>> tenants, String recipient, Duration interval, int keep) {
+        this(
+                () -> tenants.get().stream()
+                        .map(tenant -> new Subject(
+                                tenant.spec().name(),
+                                tenant.spec().tenantId(),
+                                () -> place.write(tenant, recipient).file()))
+                        .toList(),
+                place,
+                recipient,
+                interval,
+                keep);
+    }
+
+    SnapshotSchedule(
+            Supplier<List<Subject>> subjects, SnapshotPlace place, String recipient, Duration interval, int keep) {
         Problems problems = new Problems();
         LifecycleRules.recipient(recipient, "recipient", problems);
         if (interval.compareTo(SHORTEST) < 0) {
@@ -50,9 +69,8 @@ public final class SnapshotSchedule implements AutoCloseable {
             problems.add("KeepOutOfRange", "keep", keep, "keep at least 1");
         }
         problems.throwIfAny();
-        this.directory = directory;
-        this.tenants = tenants;
-        this.recipient = recipient;
+        this.place = place;
+        this.subjects = subjects;
         this.interval = interval;
         this.keep = keep;
     }
@@ -68,28 +86,60 @@ public final class SnapshotSchedule implements AutoCloseable {
     /** Takes what is due. One that fails keeps none of the others from being taken. */
     void look(Instant now) {
         try {
-            for (ControlPlane tenant : tenants.get()) {
-                look(tenant, now);
-            }
+            List<Subject> all = subjects.get();
+            since.keySet().retainAll(all.stream().map(Subject::name).collect(Collectors.toSet()));
+            all.forEach(subject -> since.putIfAbsent(subject.name(), now));
+            catchUp();
+            all.forEach(subject -> look(subject, now));
         } catch (RuntimeException e) {
             LOG.warn("no snapshots are taken for now", e);
         }
+        Optional.of(overdue(now))
+                .filter(late -> !late.isEmpty())
+                .ifPresent(late -> LOG.warn("the snapshots of {} are overdue", late));
     }
 
-    private void look(ControlPlane tenant, Instant now) {
-        String name = tenant.spec().name();
+    private void catchUp() {
         try {
-            if (directory
-                    .newest(tenant.spec(), now)
-                    .filter(newest -> newest.plus(interval).isAfter(now))
-                    .isEmpty()) {
-                Path taken = directory.take(tenant, recipient);
+            place.catchUp();
+        } catch (HcpException e) {
+            LOG.warn("an upload is not finished yet: {}", e.getMessage());
+        }
+    }
+
+    private void look(Subject subject, Instant now) {
+        try {
+            Optional<Instant> newest = place.newest(subject.name(), subject.tenantId(), now);
+            newest.ifPresent(taken -> since.put(subject.name(), taken));
+            if (newest.filter(taken -> taken.plus(interval).isAfter(now)).isEmpty()) {
+                place.prune(subject.name(), keep); // a lower number makes room in a full bucket
+                String taken = subject.take().get();
+                since.put(subject.name(), now);
                 LOG.info("snapshot {} was taken", taken);
-                directory.retain(name, keep);
+                place.prune(subject.name(), keep);
             }
         } catch (HcpException e) {
-            LOG.warn("tenant {} has no new snapshot yet: {}", name, e.getMessage());
+            LOG.warn("the snapshots of {} are not up to date: {}", subject.name(), e.getMessage());
         }
+    }
+
+    /**
+     * Tells which tenants or datastores have had no snapshot for one and a half intervals. Makes no request, so that it also answers
+     * while the bucket does not.
+     *
+     * @return their names, sorted
+     */
+    public List<String> overdue() {
+        return overdue(Instant.now());
+    }
+
+    List<String> overdue(Instant now) {
+        Instant limit = now.minus(interval.multipliedBy(3).dividedBy(2));
+        return since.entrySet().stream()
+                .filter(subject -> subject.getValue().isBefore(limit))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /** Takes no more snapshots; one that is being taken is broken off, and leaves nothing. */

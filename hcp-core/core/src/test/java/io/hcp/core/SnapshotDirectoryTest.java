@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -208,5 +209,27 @@ class SnapshotDirectoryTest {
     void withDigest_textThatIsNone_isRefused() {
         assertThatThrownBy(() -> SnapshotFile.of(root, "AGE-SECRET-KEY-1").withDigest("ed70"))
                 .hasMessageContaining("write sha256: and 64 digits");
+    }
+
+    @Test
+    void overdue_snapshotsFail_namesTheTenantAfterOneAndAHalfIntervals() {
+        AtomicBoolean fails = new AtomicBoolean();
+        AtomicInteger minute = new AtomicInteger();
+        SnapshotSchedule hourly = new SnapshotSchedule(
+                snapshots(),
+                () -> List.of(tenant("acme", minute.get(), fails.get())),
+                SnapshotKey.generate().recipient(),
+                Duration.ofHours(1),
+                2);
+        hourly.look(NOON);
+        fails.set(true);
+        hourly.look(NOON.plus(Duration.ofMinutes(minute.addAndGet(61))));
+
+        assertThat(hourly.overdue(NOON.plus(Duration.ofMinutes(90)))).isEmpty();
+        assertThat(hourly.overdue(NOON.plus(Duration.ofMinutes(91)))).containsExactly("acme");
+
+        fails.set(false);
+        hourly.look(NOON.plus(Duration.ofMinutes(minute.addAndGet(31))));
+        assertThat(hourly.overdue(NOON.plus(Duration.ofMinutes(93)))).isEmpty();
     }
 }

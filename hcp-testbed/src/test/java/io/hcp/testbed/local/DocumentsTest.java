@@ -41,6 +41,7 @@ class DocumentsTest {
             import io.hcp.core.*;
             import io.hcp.datastore.etcd.GrpcEtcdConnector;
             import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+            import io.hcp.datastore.s3.S3Bucket;
             import io.hcp.testbed.contract.BackendContract;
             import io.hcp.testbed.fake.*;
             import io.hcp.testbed.under.*;

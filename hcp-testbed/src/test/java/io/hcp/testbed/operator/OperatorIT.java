@@ -49,6 +49,23 @@ class OperatorIT {
     }
 
     @Test
+    void chart_bucket_replacesTheVolume() {
+        String rendered = terminal.withHelm()
+                .run(
+                        TEMPLATE
+                                + " --set snapshots.enabled=false,replicas=2,bucket.url=s3://backups/tenants,bucket.region=eu-west-1,bucket.secretName=keys,bucket.caSecretName=ca,bucket.lockDays=30");
+
+        assertThat(rendered)
+                .contains(
+                        "--bucket=s3://backups/tenants",
+                        "--bucket-lock-days=30",
+                        "--bucket-ca=/bucket-ca/ca.crt",
+                        "AWS_REGION",
+                        "secretRef: {name: \"keys\"}")
+                .doesNotContain("PersistentVolumeClaim", "--snapshots");
+    }
+
+    @Test
     void chart_otherValues_meetPodSecurityRestricted() {
         terminal.withHelm()
                 .run(

@@ -10,7 +10,7 @@ import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.testbed.under.UnderCluster;
 
 /** The library, with a name of its own at the API server so that its requests can be told from others. */
-final class Tenants implements AutoCloseable {
+public final class Tenants implements AutoCloseable {
     static final String AGENT = "hcp-proof/";
 
     private final KubernetesClient client;
@@ -25,7 +25,7 @@ final class Tenants implements AutoCloseable {
     }
 
     /** Makes a namespace for tenants, in which every pod has to be restricted. */
-    static void createNamespace(KubernetesClient client, String name) {
+    public static void createNamespace(KubernetesClient client, String name) {
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(name)

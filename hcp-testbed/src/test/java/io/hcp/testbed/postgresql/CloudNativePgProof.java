@@ -3,16 +3,11 @@ package io.hcp.testbed.postgresql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.ExecWatch;
-import io.hcp.api.ControlPlane;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.postgresql.PostgresqlClient;
@@ -21,6 +16,7 @@ import io.hcp.core.KubernetesBackend;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 import io.hcp.testbed.Programs;
+import io.hcp.testbed.bucket.ObjectStore;
 import io.hcp.testbed.cluster.NamespaceSecrets;
 import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
@@ -33,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -139,30 +134,8 @@ class CloudNativePgProof {
                 .build();
     }
 
-    private static KubernetesClient client(String tenant) {
-        ControlPlane plane = hcp.get(tenant).orElseThrow();
-        return new KubernetesClientBuilder()
-                .withConfig(new ConfigBuilder(Config.fromKubeconfig(plane.kubeconfig(k -> k.user("jane"))))
-                        .withRequestRetryBackoffLimit(0)
-                        .build())
-                .build();
-    }
-
-    private static void create(KubernetesClient tenant, String name) {
-        tenant.configMaps()
-                .inNamespace("default")
-                .resource(new ConfigMapBuilder()
-                        .withNewMetadata()
-                        .withName(name)
-                        .endMetadata()
-                        .build())
-                .create();
-    }
-
-    private static Set<String> names(KubernetesClient tenant) {
-        return tenant.configMaps().inNamespace("default").list().getItems().stream()
-                .map(map -> map.getMetadata().getName())
-                .collect(Collectors.toSet());
+    private static TenantConfigMaps client(String tenant) {
+        return TenantConfigMaps.of(hcp.get(tenant).orElseThrow());
     }
 
     private static String primary() {
@@ -213,7 +186,7 @@ class CloudNativePgProof {
         String before = primary();
         Set<String> acknowledged = new HashSet<>();
         long gap = 0;
-        try (KubernetesClient tenant = client("acme")) {
+        try (TenantConfigMaps tenant = client("acme")) {
             long last = System.nanoTime();
             long end = last + Duration.ofSeconds(60).toNanos();
             for (int i = 0; System.nanoTime() < end || acknowledged.size() < 100; i++) {
@@ -221,7 +194,7 @@ class CloudNativePgProof {
                     killPrimary();
                 }
                 try {
-                    create(tenant, "written-" + i);
+                    tenant.create("written-" + i);
                     acknowledged.add("written-" + i);
                     gap = Math.max(gap, System.nanoTime() - last);
                     last = System.nanoTime();
@@ -229,7 +202,7 @@ class CloudNativePgProof {
                     assertThat(System.nanoTime() - last).isLessThan(LIMIT.toNanos());
                 }
             }
-            assertThat(names(tenant)).containsAll(acknowledged);
+            assertThat(tenant.names()).containsAll(acknowledged);
         }
         await().atMost(LIMIT).untilAsserted(() -> assertThat(standbys()).containsExactly("quorum", "quorum"));
         assertThat(primary()).isNotEqualTo(before);
@@ -269,9 +242,9 @@ class CloudNativePgProof {
             hcp.apply(here.withName("initech").withDataStore(d -> d.name(Optional.empty())));
             for (String name : List.of("globe", "umbrella", "initech")) {
                 hcp.get(name).orElseThrow().awaitReady(LIMIT);
-                try (KubernetesClient tenant = client(name)) {
-                    create(tenant, "served");
-                    assertThat(names(tenant)).contains("served");
+                try (TenantConfigMaps tenant = client(name)) {
+                    tenant.create("served");
+                    assertThat(tenant.names()).contains("served");
                 }
             }
             int existing = administrator.server().version();
@@ -288,14 +261,15 @@ class CloudNativePgProof {
     @Test
     @Order(3)
     void restore_momentBetweenTwoWrites_hasTheFirstAlone(TestReporter reporter) {
-        try (KubernetesClient acme = client("acme");
-                KubernetesClient globe = client("globe")) {
-            create(acme, "first");
+        try (TenantConfigMaps acme = client("acme");
+                TenantConfigMaps globe = client("globe")) {
+            acme.create("first");
             Instant moment = Instant.now().plusSeconds(1);
             await().until(() -> Instant.now().isAfter(moment.plusSeconds(1)));
-            create(acme, "second");
-            create(globe, "second");
-            String seen = acme.configMaps()
+            acme.create("second");
+            globe.create("second");
+            String seen = acme.client()
+                    .configMaps()
                     .inNamespace("default")
                     .list()
                     .getMetadata()
@@ -305,15 +279,16 @@ class CloudNativePgProof {
             hcp.restore("acme", moment).awaitReady(LIMIT);
             double seconds = (System.nanoTime() - begun) / 1e9;
 
-            assertThat(names(acme)).contains("first").doesNotContain("second");
-            assertThat(names(globe)).contains("second");
-            assertThat(Long.parseLong(acme.configMaps()
+            assertThat(acme.names()).contains("first").doesNotContain("second");
+            assertThat(globe.names()).contains("second");
+            assertThat(Long.parseLong(acme.client()
+                            .configMaps()
                             .inNamespace("default")
                             .list()
                             .getMetadata()
                             .getResourceVersion()))
                     .isGreaterThan(Long.parseLong(seen));
-            create(acme, "third");
+            acme.create("third");
             assertThat(under().genericKubernetesResources("postgresql.cnpg.io/v1", "Cluster")
                             .inNamespace(NAMESPACE)
                             .list()

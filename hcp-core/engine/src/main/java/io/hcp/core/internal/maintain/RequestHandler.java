@@ -47,4 +47,14 @@ public interface RequestHandler {
      * @throws HcpException as {@link io.hcp.core.HostedControlPlanes#restore} does
      */
     Operation restore(String tenant, Instant moment, Runnable confirm);
+
+    /**
+     * Hears that a tenant is gone.
+     *
+     * @param tenant its name
+     * @return the blocking work, if any, that records this beside its snapshots
+     */
+    default Optional<Runnable> afterDeletion(String tenant) {
+        return Optional.empty();
+    }
 }

@@ -14,11 +14,23 @@ import java.util.function.Function;
  * @param content gives all of it, each time anew
  * @param identity the age identity that it is encrypted for, beginning with {@code AGE-SECRET-KEY-1}: a secret
  * @param dataStore where a tenant that is made from it keeps its objects; empty: as the snapshot says
+ * @param addresses which addresses a tenant in pods gets that is made from it
  */
-public record SnapshotSource(String name, Content content, String identity, Optional<DataStoreProfile> dataStore) {
+public record SnapshotSource(
+        String name, Content content, String identity, Optional<DataStoreProfile> dataStore, Addresses addresses) {
+    /** Which addresses a tenant asks for. */
+    public enum Addresses {
+        /** Those of the snapshot. */
+        KEPT,
+        /** Any, if clients know it by a name. */
+        NEW_BEHIND_NAMES,
+        /** Any. */
+        NEW
+    }
+
     /** One whose tenant keeps its objects as the snapshot says. */
     public SnapshotSource(String name, Content content, String identity) {
-        this(name, content, identity, Optional.empty());
+        this(name, content, identity, Optional.empty(), Addresses.KEPT);
     }
 
     /** Gives octets. */

@@ -127,6 +127,12 @@ record Snapshots(TenantCache cache, UnderCluster cluster, Time time, RandomGener
         TenantControlPlane wanted = restoration.wanted(cache.names().tenant(), known);
         boolean copy =
                 known.isEmpty() && !restoration.head().tenant().spec().name().equals(wanted.name());
+        if (known.isEmpty() && !copy) {
+            return RecoveredAddresses.of(
+                    wanted,
+                    restoration.head().tenant().renderRevision(),
+                    restoration.source().addresses());
+        }
         return copy
                 ? wanted.withNetworkProfile(
                         network -> network.address(Optional.empty()).hostname(Optional.empty()))

@@ -42,6 +42,8 @@ public final class Requests implements Watcher, AutoCloseable {
     /** Until what could not be told is tried again. */
     private static final Duration TELL = Duration.ofMinutes(10);
 
+    /** Until a snapshot under an object lock is looked at again. */
+    private static final Duration LOCKED = Duration.ofHours(1);
     /** What went wrong for half a day does so for ever. */
     private static final int ATTEMPTS = 10;
 
@@ -57,6 +59,9 @@ public final class Requests implements Watcher, AutoCloseable {
 
     /** The objects whose outcome is to be stored where a backup without status keeps it. */
     private final Map<String, ClusterObject> ended = new ConcurrentHashMap<>();
+
+    /** What records the deletion of a tenant beside its snapshots, until it has succeeded. */
+    private final Map<String, Runnable> deletions = new ConcurrentHashMap<>();
 
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
     private final Map<String, RetryState> tried = new ConcurrentHashMap<>();
@@ -122,6 +127,9 @@ public final class Requests implements Watcher, AutoCloseable {
     @Override
     public void gone(ClusterObject object) {
         schedules.gone(object);
+        if (object.kind().equals(Kind.TENANT)) {
+            calls.afterDeletion(object.name()).ifPresent(work -> deletions.put(object.id(), work));
+        }
         forget(object.id());
         Optional.ofNullable(underWay.get(object.id())).ifPresent(Operation::cancel);
     }
@@ -138,14 +146,19 @@ public final class Requests implements Watcher, AutoCloseable {
         }
         cluster.later(LOOK, this::look); // first, so that nothing that goes wrong below is the end of it
         Instant now = cluster.serverTime(time.instant());
-        schedules
-                .outdated(now)
-                .forEach(snapshot -> take(
-                        snapshot.id(),
-                        () -> with(snapshot, lease -> {
-                            snapshot.text("status", "file").ifPresent(calls::delete);
-                            cluster.objects().delete(lease, snapshot);
-                        })));
+        schedules.outdated(now).stream()
+                .filter(snapshot -> isNext(snapshot.id(), now))
+                .forEach(snapshot -> take(snapshot.id(), () -> with(snapshot, lease -> delete(snapshot, lease, now))));
+        deletions.forEach((id, work) -> {
+            if (isNext(id, now)) {
+                take(id, () -> {
+                    tried.put(id, new RetryState(1, now.plus(TELL)));
+                    work.run();
+                    deletions.remove(id, work);
+                    tried.remove(id);
+                });
+            }
+        });
         schedules
                 .due(now)
                 .forEach(snapshot -> take(
@@ -162,6 +175,19 @@ public final class Requests implements Watcher, AutoCloseable {
                         tell(schedule.id(), schedule, lease -> cluster.objects().replaceStatus(lease, schedule)));
         ended.values()
                 .forEach(object -> tell(OUTCOMES, object, lease -> work(lease).keepOutcome(object)));
+    }
+
+    /** A snapshot under an object lock cannot be deleted for days, and is not tried at each look. */
+    private void delete(ClusterObject snapshot, Lease lease, Instant now) {
+        try {
+            snapshot.text("status", "file").ifPresent(calls::delete);
+        } catch (HcpException e) {
+            if (e.kind() == ErrorKind.LOCKED) {
+                tried.put(snapshot.id(), new RetryState(1, now.plus(LOCKED)));
+            }
+            throw e;
+        }
+        cluster.objects().delete(lease, snapshot);
     }
 
     /** What nobody waits for. If it fails, since a right is missing for example, all of its kind is left alone for a while. */

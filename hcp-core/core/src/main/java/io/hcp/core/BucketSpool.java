@@ -1,0 +1,105 @@
+package io.hcp.core;
+
+import io.hcp.api.bucket.Bucket;
+import io.hcp.api.error.HcpException;
+import io.hcp.pki.PrivateFiles;
+import java.io.IOException;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The snapshots that wait on this machine for their upload: at most one of each tenant besides those under way. A slow bucket therefore
+ * keeps no datastore from compacting. Thread-safe.
+ */
+final class BucketSpool {
+    private static final Logger LOG = LoggerFactory.getLogger(BucketSpool.class);
+
+    private final Bucket bucket;
+    private final SnapshotDirectory files;
+    private final Set<String> uploading = ConcurrentHashMap.newKeySet();
+
+    BucketSpool(Bucket bucket, Path directory) {
+        this.bucket = bucket;
+        this.files = SnapshotDirectory.at(directory);
+    }
+
+    /** Writes a snapshot to the disk, then to the bucket. */
+    <T> SnapshotDirectory.Stored<T> send(SnapshotDirectory.Content<T> content, Function<T, String> naming) {
+        AtomicReference<String> claimed = new AtomicReference<>("");
+        try {
+            SnapshotDirectory.Stored<T> stored = files.store(content, taken -> {
+                claimed.set(naming.apply(taken));
+                uploading.add(claimed.get()); // before resume() can see the file
+                return claimed.get();
+            });
+            SnapshotName snapshot = SnapshotName.of(files.find(stored.name())).orElseThrow();
+            discardOthers(snapshot);
+            upload(snapshot);
+            return stored;
+        } finally {
+            uploading.remove(claimed.get());
+        }
+    }
+
+    /** Uploads what waits, and returns the names. */
+    List<String> resume() {
+        List<String> done = new ArrayList<>();
+        for (SnapshotName snapshot : files.all().toList()) {
+            whileClaimed(snapshot, () -> {
+                upload(snapshot);
+                done.add(snapshot.name());
+            });
+        }
+        return done;
+    }
+
+    private void whileClaimed(SnapshotName snapshot, Runnable work) {
+        if (uploading.add(snapshot.name())) {
+            try {
+                if (Files.exists(snapshot.file())) {
+                    work.run();
+                }
+            } finally {
+                uploading.remove(snapshot.name());
+            }
+        }
+    }
+
+    private void upload(SnapshotName snapshot) {
+        try (SeekableByteChannel content = Files.newByteChannel(snapshot.file())) {
+            new BucketTransfer(bucket, new BucketReceipt(snapshot, SnapshotDigest.of(content), content.size()))
+                    .upload(content);
+        } catch (IOException e) {
+            throw PrivateFiles.failure("read", snapshot.file(), e);
+        }
+        files.delete(snapshot.name());
+    }
+
+    /** One that has a receipt is complete, and only its file was left. */
+    private void discardOthers(SnapshotName newer) {
+        files.named(newer.tenant())
+                .filter(older -> older.tenantId().equals(newer.tenantId()))
+                .forEach(older -> whileClaimed(older, () -> {
+                    files.delete(older.name());
+                    try {
+                        if (bucket.list(older.name()).stream()
+                                .map(BucketReceipt::parse)
+                                .noneMatch(Optional::isPresent)) {
+                            bucket.delete(older.name());
+                        }
+                    } catch (HcpException e) {
+                        LOG.debug("parts of {} stay in the bucket: {}", older.name(), e.getMessage());
+                    }
+                }));
+    }
+}

@@ -1,0 +1,95 @@
+package io.hcp.core;
+
+import io.hcp.api.bucket.Bucket;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.SeekableByteChannel;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** Moves one snapshot to or from a bucket, and believes nothing that the bucket says of it. */
+record BucketTransfer(Bucket bucket, BucketReceipt receipt) {
+    /** For one transfer; each goes on where the one before stopped. */
+    private static final int ATTEMPTS = 4;
+
+    private static final int BUFFER = 1 << 16;
+
+    /** Uploads what is missing, reads all of it back, and only then stores the receipt. */
+    void upload(SeekableByteChannel content) {
+        String name = receipt.snapshot().name();
+        if (!(bucket.list(name).contains(name) && matches(OutputStream.nullOutputStream()))) {
+            bucket.upload(name, content);
+            requireStored(name, () -> matches(OutputStream.nullOutputStream()));
+        }
+        bucket.mark(receipt.name());
+        requireStored(receipt.name(), () -> bucket.list(name).containsAll(List.of(name, receipt.name())));
+    }
+
+    private void requireStored(String name, BooleanSupplier stored) {
+        try {
+            if (stored.getAsBoolean()) {
+                return;
+            }
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.NOT_FOUND) {
+                throw e;
+            }
+        }
+        throw new HcpException(
+                ErrorKind.IO,
+                "%s has accepted %s, and does not give it back as it was written".formatted(bucket, name),
+                "repair the object store, then take the snapshot again");
+    }
+
+    /** Writes the snapshot to a stream, whose content counts only if this returns. */
+    void download(OutputStream target) {
+        if (!matches(target)) {
+            throw new HcpException(
+                    ErrorKind.SNAPSHOT_UNREADABLE,
+                    "%s in %s is not the snapshot that was taken: it lacks the length %d or the digest %s"
+                            .formatted(receipt.snapshot().name(), bucket, receipt.bytes(), receipt.digest()),
+                    "restore an earlier snapshot, in a recovery by a moment before this one; or bring an earlier version of this object back");
+        }
+    }
+
+    private boolean matches(OutputStream target) {
+        MessageDigest digest = SnapshotDigest.newDigest();
+        byte[] buffer = new byte[BUFFER];
+        long offset = 0;
+        for (int attempt = 1; ; attempt++) {
+            try (InputStream rest = bucket.read(receipt.snapshot().name(), offset)) {
+                for (int length = rest.read(buffer);
+                        length >= 0 && offset <= receipt.bytes();
+                        length = rest.read(buffer)) {
+                    digest.update(buffer, 0, length);
+                    write(target, buffer, length);
+                    offset += length;
+                }
+                return offset == receipt.bytes() && SnapshotDigest.text(digest).equals(receipt.digest());
+            } catch (IOException e) {
+                if (attempt == ATTEMPTS || offset >= receipt.bytes()) {
+                    throw new HcpException(
+                            ErrorKind.IO,
+                            "cannot read %s from %s after %d bytes: %s"
+                                    .formatted(receipt.snapshot().name(), bucket, offset, e),
+                            "make the same call again",
+                            e);
+                }
+            }
+        }
+    }
+
+    /** A failure of the target is none of the bucket, and is not repeated. */
+    private static void write(OutputStream target, byte[] buffer, int length) {
+        try {
+            target.write(buffer, 0, length);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

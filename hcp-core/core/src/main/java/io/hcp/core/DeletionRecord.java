@@ -1,0 +1,28 @@
+package io.hcp.core;
+
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Says that a tenant was deleted on purpose, so that a recovery leaves it out: an empty object {@code TENANT-TIME.deleted}. */
+record DeletionRecord(String tenant, Instant at) {
+    private static final Pattern NAME = Pattern.compile("(.+)-(\\d{8}T\\d{6}Z)\\.deleted");
+
+    static Optional<DeletionRecord> parse(String object) {
+        Matcher parts = NAME.matcher(object);
+        try {
+            return parts.matches()
+                    ? Optional.of(
+                            new DeletionRecord(parts.group(1), SnapshotName.TIME.parse(parts.group(2), Instant::from)))
+                    : Optional.empty();
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    String name() {
+        return tenant + "-" + SnapshotName.TIME.format(at) + ".deleted";
+    }
+}

@@ -1,0 +1,48 @@
+package io.hcp.core;
+
+import io.hcp.api.ControlPlane;
+import io.hcp.api.error.HcpException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lists the tenants for a schedule, and records those that were there at the last time and are gone. Not thread-safe. */
+final class DeletionWatch implements Supplier<List<ControlPlane>> {
+    private static final Logger LOG = LoggerFactory.getLogger(DeletionWatch.class);
+
+    private final HostedControlPlanes hcp;
+    private final SnapshotPlace place;
+    private final Set<String> known = new HashSet<>();
+
+    DeletionWatch(HostedControlPlanes hcp, SnapshotPlace place) {
+        this.hcp = hcp;
+        this.place = place;
+    }
+
+    @Override
+    public List<ControlPlane> get() {
+        List<ControlPlane> tenants = hcp.list();
+        Set<String> present =
+                tenants.stream().map(tenant -> tenant.spec().name()).collect(Collectors.toSet());
+        known.removeIf(name -> !present.contains(name) && record(name));
+        known.addAll(present);
+        return tenants;
+    }
+
+    /** A tenant with a damaged description is not listed either; looking it up fails. */
+    private boolean record(String name) {
+        try {
+            if (hcp.get(name).isEmpty()) {
+                place.afterDeletion(name).ifPresent(Runnable::run);
+            }
+            return true;
+        } catch (HcpException e) {
+            LOG.debug("the deletion of tenant {} is not recorded yet: {}", name, e.getMessage());
+            return false;
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.hcp.core;
+
+import io.hcp.core.RecoveredTenant.Outcome;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+
+/** Chooses the snapshot of each tenant from the listing of a bucket. Pure. */
+final class RecoveryPlan {
+    private RecoveryPlan() {}
+
+    static List<RecoveredTenant> of(List<String> objects, SortedSet<String> chosen, Instant before, Instant now) {
+        SortedMap<String, List<SnapshotName>> snapshots = SnapshotBucket.receipts(objects)
+                .map(BucketReceipt::snapshot)
+                .filter(snapshot ->
+                        !snapshot.isOfDataStore() && snapshot.takenAt().isBefore(before))
+                .collect(Collectors.groupingBy(SnapshotName::tenant, TreeMap::new, Collectors.toList()));
+        Map<String, Instant> deleted = objects.stream()
+                .flatMap(object -> DeletionRecord.parse(object).stream())
+                .filter(deletion -> deletion.at().isBefore(before))
+                .collect(Collectors.toMap(
+                        DeletionRecord::tenant, DeletionRecord::at, BinaryOperator.maxBy(Comparator.naturalOrder())));
+        List<RecoveredTenant> plan = new ArrayList<>();
+        for (String tenant : chosen.isEmpty() ? snapshots.keySet() : chosen) {
+            List<SnapshotName> all = snapshots.getOrDefault(tenant, List.of());
+            if (all.isEmpty()) {
+                plan.add(new RecoveredTenant(
+                        tenant,
+                        Outcome.FAILED,
+                        "",
+                        "the bucket has no snapshot of it. Remedy: choose of " + snapshots.keySet()));
+                continue;
+            }
+            SnapshotName newest = newest(all, now);
+            boolean gone =
+                    newest.last() || !deleted.getOrDefault(tenant, Instant.MIN).isBefore(newest.takenAt());
+            plan.add(
+                    gone && chosen.isEmpty()
+                            ? new RecoveredTenant(
+                                    tenant,
+                                    Outcome.DELETED,
+                                    newest.name(),
+                                    "it was deleted; name it to restore it all the same")
+                            : new RecoveredTenant(
+                                    tenant, Outcome.PLANNED, newest.name(), predecessor(all, newest, now)));
+        }
+        return plan;
+    }
+
+    /** One that a wrong clock has dated in the future counts only if there is no other. */
+    private static SnapshotName newest(List<SnapshotName> all, Instant now) {
+        return Collections.max(
+                all,
+                Comparator.<SnapshotName, Boolean>comparing(snapshot -> !snapshot.isInFuture(now))
+                        .thenComparing(SnapshotName::takenAt));
+    }
+
+    private static String predecessor(List<SnapshotName> all, SnapshotName newest, Instant now) {
+        List<SnapshotName> others = all.stream()
+                .filter(snapshot -> !snapshot.tenantId().equals(newest.tenantId()))
+                .toList();
+        return others.isEmpty()
+                ? ""
+                : "another tenant had this name until " + newest(others, now).takenAt();
+    }
+}

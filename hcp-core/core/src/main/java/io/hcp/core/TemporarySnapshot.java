@@ -1,0 +1,41 @@
+package io.hcp.core;
+
+import io.hcp.api.ControlPlane;
+import java.io.File;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Function;
+
+/** Restores from a file that is needed only until the tenant has its data. */
+final class TemporarySnapshot {
+    /** No restore takes so long. */
+    private static final Duration ABANDONED = Duration.ofDays(1);
+
+    private TemporarySnapshot() {}
+
+    /** Begins the restore, and deletes the file at its end, whatever that is. */
+    static ControlPlane restore(
+            HostedControlPlanes hcp, String tenant, Path file, Function<Path, SnapshotFile> opening) {
+        try {
+            ControlPlane restored = hcp.restore(tenant, opening.apply(file));
+            var unusedEnd = restored.operation()
+                    .orElseThrow()
+                    .completion()
+                    .whenComplete((done, failure) -> file.toFile().delete());
+            return restored;
+        } catch (RuntimeException e) {
+            boolean unused = file.toFile().delete();
+            throw e;
+        }
+    }
+
+    /** Deletes the files that killed processes have left in a directory. */
+    static void deleteAbandoned(Path directory) {
+        long before = Instant.now().minus(ABANDONED).toEpochMilli();
+        for (File file : Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0])) {
+            boolean unused = file.lastModified() < before && file.delete();
+        }
+    }
+}

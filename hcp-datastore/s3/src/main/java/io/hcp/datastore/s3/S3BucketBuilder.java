@@ -1,0 +1,209 @@
+package io.hcp.datastore.s3;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.TrustManagerFactory;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.SdkSystemSetting;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.SdkClientException;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ClientBuilder;
+
+/** Builds an {@link S3Bucket}. What is not set comes from where the AWS SDK looks for it: variables, profiles, IAM roles. Not thread-safe. */
+public final class S3BucketBuilder {
+    private static final int ATTEMPTS = 4;
+
+    /** A request may take this many timeouts as long as data flows. Only this limit ends a write that stalls. */
+    private static final int TIMEOUTS_PER_REQUEST = 5;
+
+    private final S3Location location;
+    private Optional<URI> endpoint = Optional.empty();
+    private Optional<String> region = Optional.empty();
+    private Optional<AwsCredentialsProvider> credentials = Optional.empty();
+    private Optional<String> trustBundle = Optional.empty();
+    private Optional<Duration> lock = Optional.empty();
+    private Duration timeout = Duration.ofSeconds(30);
+
+    S3BucketBuilder(S3Location location) {
+        this.location = location;
+    }
+
+    /**
+     * Names an object store other than that of AWS. The bucket is then addressed by path.
+     *
+     * @param url for example {@code https://objects.example.com}
+     * @return this builder
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder endpoint(String url) {
+        if (!url.matches("https?://([-a-zA-Z0-9.]+|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[-\\w./]*)?")) {
+            throw new InvalidSpecException(Problem.of(
+                    "EndpointInvalid",
+                    "endpoint",
+                    url.replaceAll("//.*@", "//...@"),
+                    "write a URL, for example https://objects.example.com"));
+        }
+        endpoint = Optional.of(URI.create(url));
+        return this;
+    }
+
+    /**
+     * Sets the region.
+     *
+     * @param name default {@code AWS_REGION}; with an endpoint and without that variable {@code us-east-1}
+     * @return this builder
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder region(String name) {
+        region = Optional.of(name);
+        return this;
+    }
+
+    /**
+     * Sets credentials that do not change.
+     *
+     * @param accessKeyId the id of the key
+     * @param secretAccessKey the key
+     * @return this builder
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder credentials(String accessKeyId, String secretAccessKey) {
+        return credentials(StaticCredentialsProvider.create(AwsBasicCredentials.create(accessKeyId, secretAccessKey)));
+    }
+
+    /**
+     * Sets where credentials come from.
+     *
+     * @param provider is asked for each request
+     * @return this builder
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder credentials(AwsCredentialsProvider provider) {
+        credentials = Optional.of(provider);
+        return this;
+    }
+
+    /**
+     * Trusts a private object store.
+     *
+     * @param authorities certificates as PEM, instead of those of the JVM
+     * @return this builder
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder trust(String authorities) {
+        trustBundle = Optional.of(authorities);
+        return this;
+    }
+
+    /**
+     * Locks each new object in compliance mode: nobody can delete it until the time is over. The bucket needs object lock.
+     *
+     * @param time for how long; default as the bucket's own default retention says
+     * @return this builder
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder lockFor(Duration time) {
+        lock = Optional.of(positive("lockFor", time));
+        return this;
+    }
+
+    /**
+     * Sets for how long the object store may be silent before a request is repeated.
+     *
+     * @param time default 30 seconds
+     * @return this builder
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder timeout(Duration time) {
+        timeout = positive("timeout", time);
+        return this;
+    }
+
+    private static Duration positive(String field, Duration time) {
+        if (time.toMillis() < 1) {
+            throw new InvalidSpecException(Problem.of("DurationInvalid", field, time, "use a positive duration"));
+        }
+        return time;
+    }
+
+    /** {@return the folder, which the caller closes; no request is made} */
+    public S3Bucket build() {
+        Apache5HttpClient.Builder http =
+                Apache5HttpClient.builder().connectionTimeout(timeout).socketTimeout(timeout);
+        trustBundle
+                .map(S3BucketBuilder::trustManagers)
+                .ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));
+        S3ClientBuilder client = S3Client.builder()
+                .httpClientBuilder(http)
+                .overrideConfiguration(
+                        settings -> settings.apiCallAttemptTimeout(timeout.multipliedBy(TIMEOUTS_PER_REQUEST))
+                                .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                        .maxAttempts(ATTEMPTS)
+                                        .build()))
+                // Many object stores refuse the checksums and the chunks that the SDK sends by default.
+                .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+                .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                .serviceConfiguration(
+                        s3 -> s3.chunkedEncodingEnabled(false).pathStyleAccessEnabled(endpoint.isPresent()));
+        endpoint.ifPresent(client::endpointOverride);
+        credentials.ifPresent(client::credentialsProvider);
+        region.or(SdkSystemSetting.AWS_REGION::getStringValue)
+                .map(Region::of)
+                .or(() -> endpoint.map(any -> Region.US_EAST_1))
+                .ifPresent(client::region);
+        try {
+            return new S3Bucket(client.build(), location, lock);
+        } catch (SdkClientException e) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "no client for " + location + " can be made: " + e.getMessage(),
+                    "set the region, for example by AWS_REGION",
+                    e);
+        }
+    }
+
+    private static TrustManager[] trustManagers(String pem) {
+        try {
+            KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+            trusted.load(null, null);
+            for (Certificate authority : CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))) {
+                trusted.setCertificateEntry("authority-" + trusted.size(), authority);
+            }
+            if (trusted.size() == 0) {
+                throw new CertificateException("there is none");
+            }
+            TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            factory.init(trusted);
+            return factory.getTrustManagers();
+        } catch (GeneralSecurityException | IOException e) {
+            throw new HcpException(
+                    ErrorKind.PKI_DAMAGED,
+                    "the authorities of the object store cannot be read",
+                    "give certificates as PEM",
+                    e);
+        }
+    }
+}

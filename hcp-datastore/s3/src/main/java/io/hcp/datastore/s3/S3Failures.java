@@ -1,0 +1,66 @@
+package io.hcp.datastore.s3;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import java.net.HttpURLConnection;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.core.exception.AbortedException;
+
+/** Says what a failed request means. */
+final class S3Failures {
+    private static final int INSUFFICIENT_STORAGE = 507;
+    private static final int TOO_MANY_REQUESTS = 429;
+    private static final Pattern FULL = Pattern.compile(".*(QuotaExceeded|StorageFull|InsufficientStorage|NoSpace).*");
+
+    /** Errors of the client that a repetition mends. */
+    private static final Set<String> PASSING = Set.of(
+            "RequestTimeout",
+            "BadDigest",
+            "IncompleteBody",
+            "NoSuchUpload",
+            "InvalidPart",
+            "ExpiredToken",
+            "OperationAborted");
+
+    private S3Failures() {}
+
+    static HcpException of(String what, RuntimeException e) {
+        if (e instanceof AbortedException) {
+            return new HcpException(ErrorKind.CANCELLED, what + ": interrupted", "make the same call again", e);
+        }
+        if (!(e instanceof AwsServiceException answer)) {
+            return new HcpException(
+                    ErrorKind.IO,
+                    what + ": " + e.getMessage(),
+                    "see that the object store can be reached, that its certificate is trusted, and that there are credentials; then make the same call again",
+                    e);
+        }
+        String code = answer.awsErrorDetails() == null
+                ? ""
+                : Objects.requireNonNullElse(answer.awsErrorDetails().errorCode(), "");
+        String problem = what + ": " + code + " " + e.getMessage();
+        int status = answer.statusCode();
+        if (status == INSUFFICIENT_STORAGE || FULL.matcher(code).matches()) {
+            return new HcpException(
+                    ErrorKind.DISK_FULL, problem, "raise the quota of the bucket, or keep fewer snapshots", e);
+        }
+        if (code.equals("NoSuchKey")) {
+            return new HcpException(ErrorKind.NOT_FOUND, problem, "name a snapshot that the bucket lists", e);
+        }
+        // A request that completes an upload can fail after status 200.
+        boolean refused = status >= HttpURLConnection.HTTP_MULT_CHOICE
+                && status < HttpURLConnection.HTTP_INTERNAL_ERROR
+                && status != TOO_MANY_REQUESTS
+                && !PASSING.contains(code);
+        return refused
+                ? new HcpException(
+                        ErrorKind.BLOCKED,
+                        problem,
+                        "create the bucket, with object lock if that is asked for; correct its region; or grant the rights that docs/buckets.md lists",
+                        e)
+                : new HcpException(ErrorKind.IO, problem, "make the same call again", e);
+    }
+}

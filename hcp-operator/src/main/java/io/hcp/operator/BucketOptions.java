@@ -1,0 +1,80 @@
+package io.hcp.operator;
+
+import io.hcp.core.SnapshotBucket;
+import io.hcp.datastore.s3.S3Bucket;
+import io.hcp.datastore.s3.S3BucketBuilder;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** The options that name a bucket, which has a folder for each namespace. Region and credentials are where the AWS SDK looks for them. */
+record BucketOptions(String url, Optional<String> endpoint, Optional<Path> authorities, Optional<Duration> lock) {
+    private static final String URL = "--bucket";
+    private static final String ENDPOINT = "--bucket-endpoint";
+    private static final String CA = "--bucket-ca";
+    private static final String LOCK = "--bucket-lock-days";
+
+    static boolean isOption(String argument) {
+        return Stream.of(URL, ENDPOINT, CA, LOCK).anyMatch(option -> argument.startsWith(option + "="));
+    }
+
+    static Optional<BucketOptions> parse(List<String> arguments) {
+        Optional<Duration> lock = value(arguments, LOCK).map(days -> Duration.ofDays(positive(LOCK, days)));
+        Optional<String> url = value(arguments, URL);
+        if (url.isEmpty() && arguments.stream().anyMatch(BucketOptions::isOption)) {
+            throw OperatorOptions.invalid(URL, "", "add --bucket=s3://BUCKET/PATH");
+        }
+        Optional<S3BucketBuilder> unused = url.map(S3Bucket::builder); // throws if it is malformed
+        return url.map(known -> new BucketOptions(
+                known, value(arguments, ENDPOINT), value(arguments, CA).map(Path::of), lock));
+    }
+
+    /** Returns the last value of an option. */
+    static Optional<String> value(List<String> arguments, String option) {
+        return arguments.stream()
+                .filter(argument -> argument.startsWith(option + "="))
+                .map(argument -> argument.substring(option.length() + 1))
+                .reduce((first, later) -> later);
+    }
+
+    static int positive(String option, String text) {
+        if (!text.matches("[1-9]\\d{0,4}")) {
+            throw OperatorOptions.invalid(option, text, "write a whole number, 1 or more");
+        }
+        return Integer.parseInt(text);
+    }
+
+    static String read(String option, Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw OperatorOptions.invalid(option, shown(file.toString()), "name a text file that this user can read");
+        }
+    }
+
+    /** Somebody may have given a key instead of the name of its file. */
+    static String shown(String argument) {
+        return argument.contains("AGE-SECRET-KEY") ? "(a key)" : argument;
+    }
+
+    S3Bucket open() {
+        S3BucketBuilder bucket = S3Bucket.builder(url);
+        endpoint.ifPresent(bucket::endpoint);
+        authorities.map(file -> read(CA, file)).ifPresent(bucket::trust);
+        lock.ifPresent(bucket::lockFor);
+        return bucket.build();
+    }
+
+    /** Returns the snapshots of a namespace. Their spool directory outlives a restart of the container. */
+    static SnapshotBucket snapshots(S3Bucket bucket, String namespace) {
+        S3Bucket folder = bucket.folder(namespace);
+        String name = "hcp-spool-" + UUID.nameUUIDFromBytes(folder.toString().getBytes(StandardCharsets.UTF_8));
+        return SnapshotBucket.in(folder, Path.of(System.getProperty("java.io.tmpdir"), name));
+    }
+}

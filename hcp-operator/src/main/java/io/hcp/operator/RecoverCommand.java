@@ -1,0 +1,152 @@
+package io.hcp.operator;
+
+import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.RecoveredTenant;
+import io.hcp.core.RecoveredTenant.Outcome;
+import io.hcp.core.TenantRecovery;
+import io.hcp.core.internal.cluster.resource.InstalledObjects;
+import io.hcp.datastore.s3.S3Bucket;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * {@code hcp-operator recover}: brings the tenants of a bucket back into an under cluster, which may be empty.
+ *
+ * @param targets namespaces and the tenants that were named in each; none for all
+ */
+record RecoverCommand(
+        BucketOptions bucket,
+        Path identity,
+        Set<String> flags,
+        Optional<Integer> parallelism,
+        Optional<Instant> before,
+        SortedMap<String, List<String>> targets) {
+    private static final String IDENTITY = "--identity";
+    private static final String PARALLEL = "--parallel";
+    private static final String BEFORE = "--before";
+    private static final String DRY_RUN = "--dry-run";
+    private static final String OWN_ETCD = "--own-etcd";
+    private static final String NEW_ADDRESSES = "--new-addresses";
+    private static final Pattern TARGET = Pattern.compile("([a-z0-9][-a-z0-9]*)(?:/([-a-z0-9]+))?");
+
+    static RecoverCommand parse(List<String> arguments) {
+        Set<String> flags = new HashSet<>();
+        SortedMap<String, List<String>> targets = new TreeMap<>();
+        for (String argument : arguments) {
+            Matcher target = TARGET.matcher(argument);
+            if (target.matches()) {
+                List<String> tenants = targets.computeIfAbsent(target.group(1), any -> new ArrayList<>());
+                Optional.ofNullable(target.group(2)).ifPresent(tenants::add);
+            } else if (List.of(DRY_RUN, OWN_ETCD, NEW_ADDRESSES).contains(argument)) {
+                flags.add(argument);
+            } else if (!BucketOptions.isOption(argument)
+                    && Stream.of(IDENTITY, PARALLEL, BEFORE).noneMatch(option -> argument.startsWith(option + "="))) {
+                throw OperatorOptions.invalid(
+                        "option", BucketOptions.shown(argument), "use those that hcp-operator --help lists");
+            }
+        }
+        return new RecoverCommand(
+                BucketOptions.parse(arguments)
+                        .orElseThrow(() ->
+                                OperatorOptions.invalid("--bucket", "", "name the bucket as the operator had it")),
+                Path.of(BucketOptions.value(arguments, IDENTITY)
+                        .orElseThrow(() -> OperatorOptions.invalid(
+                                IDENTITY, "", "name the file with the key that opens the snapshots"))),
+                flags,
+                BucketOptions.value(arguments, PARALLEL).map(text -> BucketOptions.positive(PARALLEL, text)),
+                BucketOptions.value(arguments, BEFORE).map(RecoverCommand::moment),
+                targets);
+    }
+
+    private static Instant moment(String text) {
+        try {
+            return Instant.parse(text);
+        } catch (DateTimeParseException e) {
+            throw OperatorOptions.invalid(BEFORE, text, "write a time such as 2026-12-19T09:41:00Z");
+        }
+    }
+
+    /** Returns the exit code. */
+    int run(KubernetesClient client, PrintStream out) {
+        String key = BucketOptions.read(IDENTITY, identity);
+        List<RecoveredTenant> all = new ArrayList<>();
+        try (S3Bucket top = bucket.open()) {
+            for (String namespace : targets.isEmpty() ? top.folders() : targets.keySet()) {
+                TenantRecovery recovery = recovery(top, namespace, key).progress(out::println);
+                List<RecoveredTenant> planned = recovery.plan();
+                out.println("Tenants of namespace " + namespace + ": " + planned.size());
+                if (flags.contains(DRY_RUN)
+                        || planned.stream().noneMatch(tenant -> tenant.outcome() == Outcome.PLANNED)) {
+                    planned.forEach(out::println);
+                    all.addAll(planned);
+                } else {
+                    all.addAll(recover(client, namespace, recovery));
+                }
+            }
+        }
+        if (all.isEmpty()) {
+            throw new HcpException(
+                    ErrorKind.NOT_FOUND,
+                    bucket.url() + " has no snapshots of these namespaces",
+                    "give --bucket as the operator had it, without a namespace at its end");
+        }
+        Map<Outcome, Long> counts = all.stream()
+                .collect(Collectors.groupingBy(RecoveredTenant::outcome, TreeMap::new, Collectors.counting()));
+        out.println(counts);
+        return counts.containsKey(Outcome.FAILED) ? 1 : 0;
+    }
+
+    private TenantRecovery recovery(S3Bucket top, String namespace, String key) {
+        TenantRecovery recovery =
+                BucketOptions.snapshots(top, namespace).recovery(key).only(targets.getOrDefault(namespace, List.of()));
+        parallelism.ifPresent(recovery::parallelism);
+        before.ifPresent(recovery::before);
+        if (flags.contains(OWN_ETCD)) {
+            recovery.into(ownEtcd -> {});
+        }
+        return flags.contains(NEW_ADDRESSES) ? recovery.newAddresses() : recovery;
+    }
+
+    /** Definitions that a chart has installed are left to it. */
+    private static List<RecoveredTenant> recover(KubernetesClient client, String namespace, TenantRecovery recovery) {
+        if (client.namespaces().withName(namespace).get() == null) {
+            client.resource(new NamespaceBuilder()
+                            .withNewMetadata()
+                            .withName(namespace)
+                            .addToLabels(Operator.LABEL, "true")
+                            .endMetadata()
+                            .build())
+                    .create();
+        }
+        try (HostedControlPlanes hcp = HostedControlPlanes.on(ManagedNamespace.backend(client, namespace))) {
+            if (InstalledObjects.definitions().stream()
+                    .anyMatch(wanted -> client.apiextensions()
+                                    .v1()
+                                    .customResourceDefinitions()
+                                    .withName(wanted.name())
+                                    .get()
+                            == null)) {
+                hcp.install();
+            }
+            return recovery.run(hcp);
+        }
+    }
+}

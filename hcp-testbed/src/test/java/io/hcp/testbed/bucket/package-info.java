@@ -1,0 +1,5 @@
+/** Snapshots in buckets. */
+@NullMarked
+package io.hcp.testbed.bucket;
+
+import org.jspecify.annotations.NullMarked;
