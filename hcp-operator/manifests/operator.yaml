@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - ''
@@ -70,7 +70,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - hcp.io
@@ -304,6 +304,21 @@ rules:
   - create
   - patch
 - apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  verbs:
+  - get
+  - create
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - create
+  - patch
+- apiGroups:
   - rbac.authorization.k8s.io
   resources:
   - rolebindings
@@ -321,7 +336,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - ''
@@ -339,7 +354,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - hcp.io
@@ -365,7 +380,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - hcp.io

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -1822,7 +1822,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -1846,6 +1846,9 @@ spec:
     - name: Reason
       type: string
       jsonPath: '.status.conditions[?(@.type=="Ready")].reason'
+    - name: Archiving
+      type: string
+      jsonPath: '.status.conditions[?(@.type=="ContinuousArchiving")].status'
     - name: Tenants
       type: integer
       jsonPath: '.status.tenants'
@@ -1918,7 +1921,7 @@ spec:
                 - signer
                 type: object
               postgresql:
-                description: A PostgreSQL server that lets roles in by client certificates.
+                description: A PostgreSQL server that exists, also a managed one.
                 properties:
                   server:
                     description: Its host and port; of several servers what leads
@@ -1926,12 +1929,40 @@ spec:
                     maxLength: 2048
                     pattern: '^(?:(?:\[[0-9a-fA-F:]+\]|[-a-zA-Z0-9.]+):[0-9]{1,5})$'
                     type: string
+                  login:
+                    description: How the administrator and tenants log in; default
+                      Certificate.
+                    enum:
+                    - Certificate
+                    - Password
+                    type: string
+                  database:
+                    description: The database that the administrator connects to;
+                      default postgres.
+                    maxLength: 63
+                    pattern: '^(?:.+)$'
+                    type: string
+                  serverCa:
+                    description: The authorities of the server; default those in the
+                      administrator's Secret.
+                    properties:
+                      secretName:
+                        description: The Secret with ca.crt.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                    type: object
+                  skipHostnameVerification:
+                    description: Accepts a server certificate that does not name the
+                      host, as sslmode=verify-ca does.
+                    type: boolean
                   administrator:
                     description: Who lets tenants in.
                     properties:
                       secretName:
-                        description: The Secret with tls.crt and tls.key, a client
-                          certificate, and ca.crt, the authorities of the servers.
+                        description: The Secret with tls.crt and tls.key, or with
+                          username and password; and with ca.crt unless serverCa is
+                          given.
                         maxLength: 253
                         pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
                         type: string
@@ -1939,11 +1970,13 @@ spec:
                     - secretName
                     type: object
                   signer:
-                    description: Who signs the client certificates of tenants.
+                    description: Who signs the client certificates of tenants, or
+                      from whose key their passwords are derived.
                     properties:
                       secretName:
                         description: The Secret with tls.crt and tls.key, a self-signed
-                          authority that the servers trust.
+                          authority. For login by certificate the server has to trust
+                          it.
                         maxLength: 253
                         pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
                         type: string
@@ -1967,7 +2000,8 @@ spec:
                     type: integer
                   imageName:
                     description: The image of PostgreSQL, whose tag begins with the
-                      version.
+                      version. A later major version upgrades the cluster, which is
+                      down meanwhile.
                     maxLength: 2048
                     pattern: '^(?:.+)$'
                     type: string
@@ -2060,6 +2094,71 @@ spec:
                     required:
                     - size
                     type: object
+                  walStorage:
+                    description: A volume of each server for the write-ahead log,
+                      of the same StorageClass.
+                    properties:
+                      size:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: At least 1Gi; it can grow, and cannot be removed.
+                        exclusiveMaximum: true
+                        maxLength: 30
+                        maximum: 1000000000000000000
+                        minimum: 0
+                        pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                            < 0
+                          message: write a number of bytes below 8192Pi
+                    type: object
+                  separateNodes:
+                    description: Never puts two servers on one node; by default they
+                      share one if there are too few.
+                    type: boolean
+                  nodeSelector:
+                    additionalProperties:
+                      type: string
+                    description: The labels that a node must have.
+                    type: object
+                  tolerations:
+                    description: The taints of nodes that do not matter.
+                    items:
+                      description: A taint that does not matter.
+                      properties:
+                        key:
+                          description: 'The key of the taint; unset: every key, only
+                            with operator Exists.'
+                          type: string
+                        operator:
+                          description: How it is compared; default Equal.
+                          enum:
+                          - Equal
+                          - Exists
+                          type: string
+                        value:
+                          description: The value of the taint; not with operator Exists.
+                          type: string
+                        effect:
+                          description: Which effect; default each.
+                          enum:
+                          - NoSchedule
+                          - PreferNoSchedule
+                          - NoExecute
+                          type: string
+                        tolerationSeconds:
+                          description: For how long; default for ever; only with effect
+                            NoExecute.
+                          format: int64
+                          type: integer
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  priorityClassName:
+                    description: A PriorityClass of this cluster.
+                    type: string
                   parameters:
                     additionalProperties:
                       type: string
@@ -2087,9 +2186,37 @@ spec:
                             maxLength: 253
                             pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
                             type: string
-                        required:
-                        - secretName
+                          inheritFromIamRole:
+                            description: Uses the IAM role of the pods or nodes instead
+                              of a Secret.
+                            type: boolean
+                          roleArn:
+                            description: The IAM role with which the service account
+                              is annotated for EKS.
+                            maxLength: 2048
+                            pattern: '^(?:arn:.+)$'
+                            type: string
                         type: object
+                      region:
+                        description: The region of the bucket.
+                        maxLength: 2048
+                        pattern: '^(?:.+)$'
+                        type: string
+                      endpointCa:
+                        description: The authorities of the object store; default
+                          the public ones.
+                        properties:
+                          secretName:
+                            description: The Secret with ca.crt.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                        type: object
+                      plugin:
+                        description: Archives with the Barman Cloud plugin, which
+                          CloudNativePG requires after 1.32. A change restarts the
+                          servers.
+                        type: boolean
                       retentionDays:
                         description: For how long any moment can be brought back;
                           default 14.
@@ -2099,7 +2226,6 @@ spec:
                         type: integer
                     required:
                     - destinationPath
-                    - credentials
                     type: object
                 required:
                 - storage
@@ -2112,7 +2238,7 @@ spec:
             properties:
               conditions:
                 description: 'Ready: whether tenants can share it; if not, why and
-                  what to do.'
+                  what to do. The others are false if something needs attention.'
                 items:
                   description: One aspect of how the tenant is.
                   properties:
@@ -2178,7 +2304,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2295,7 +2421,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2414,7 +2540,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2521,7 +2647,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2634,7 +2760,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 spec:
   group: hcp.io
   scope: Namespaced

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - ''
@@ -43,7 +43,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - hcp.io
@@ -277,6 +277,21 @@ rules:
   - create
   - patch
 - apiGroups:
+  - postgresql.cnpg.io
+  resources:
+  - backups
+  verbs:
+  - get
+  - create
+- apiGroups:
+  - barmancloud.cnpg.io
+  resources:
+  - objectstores
+  verbs:
+  - get
+  - create
+  - patch
+- apiGroups:
   - rbac.authorization.k8s.io
   resources:
   - rolebindings
@@ -293,7 +308,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - ''
@@ -310,7 +325,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - hcp.io
@@ -335,7 +350,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '6'
+    hcp.io/crd-revision: '7'
 rules:
 - apiGroups:
   - hcp.io

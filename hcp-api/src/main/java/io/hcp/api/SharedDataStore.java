@@ -19,6 +19,16 @@ public interface SharedDataStore {
     DataStoreStatus status();
 
     /**
+     * Connects to the datastore, and looks for what does not stop tenants now but needs attention: a dead archive, an outdated
+     * version, few connections left.
+     *
+     * @return conditions, each of which is true if all is well; those of a PostgreSQL server are missing while it cannot be reached
+     */
+    default List<Condition> conditions() {
+        return List.of();
+    }
+
+    /**
      * Measures what each tenant has stored. Reads everything once, page by page: of a large datastore that takes a while.
      *
      * @return by tenant id; also of tenants that were put aside, and of those that others keep there

@@ -54,6 +54,16 @@ public final class TlsContexts {
         return context(trusted, client);
     }
 
+    /**
+     * Makes a context without a client certificate that trusts several authorities.
+     *
+     * @param trusted the only authorities to trust
+     * @return the context
+     */
+    public static SSLContext client(List<X509Certificate> trusted) {
+        return context(trusted, null);
+    }
+
     private static SSLContext context(List<X509Certificate> anchors, @Nullable Credential client) {
         try {
             KeyStore trusted = emptyStore();

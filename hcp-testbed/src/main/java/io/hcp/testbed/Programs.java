@@ -68,7 +68,7 @@ public final class Programs {
             case "kube-router" -> KUBE_ROUTER_VERSION;
             case "cloudnative-pg" -> CLOUDNATIVE_PG_VERSION;
             case "barman-cloud" -> BARMAN_CLOUD_VERSION;
- case "versitygw" -> VERSITYGW_VERSION;
+            case "versitygw" -> VERSITYGW_VERSION;
             default -> KUBERNETES_VERSION;
         };
     }

@@ -2,6 +2,8 @@ package io.hcp.api.model;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.InvalidSpecException;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -39,10 +41,10 @@ public abstract class CloudNativePg implements WithCloudNativePg {
         return INSTANCES;
     }
 
-    /** {@return the image of PostgreSQL, whose tag begins with the version; unset: the operator's default} */
+    /** {@return the image of PostgreSQL, whose tag begins with the version; unset: the one that the cluster has, or the operator's default} */
     public abstract Optional<String> imageName();
 
-    /** {@return what each server is given of its node, also while it is set up; default no requests and no limits} */
+    /** {@return what each server is given of its node, also while it is set up; default small requests for a new cluster} */
     @Value.Default
     public ResourceProfile resources() {
         return ResourceProfile.builder().build();
@@ -53,6 +55,24 @@ public abstract class CloudNativePg implements WithCloudNativePg {
 
     /** {@return a StorageClass of the under cluster; unset: its default} */
     public abstract Optional<String> storageClassName();
+
+    /** {@return the size of a volume for the write-ahead log, so that data cannot fill it; it cannot be removed again. Unset: none} */
+    public abstract Optional<Quantity> walStorageSize();
+
+    /** {@return true if no two servers may share a node; default false: they share one only if there are too few} */
+    @Value.Default
+    public boolean separateNodes() {
+        return false;
+    }
+
+    /** {@return the labels that a node must have; default none} */
+    public abstract Map<String, String> nodeSelector();
+
+    /** {@return the taints of nodes that do not matter; default none} */
+    public abstract List<Toleration> tolerations();
+
+    /** {@return a PriorityClass of the under cluster; unset: its default} */
+    public abstract Optional<String> priorityClassName();
 
     /** {@return PostgreSQL's own parameters, as in {@code postgresql.conf}; {@code max_connections} is 1000 unless given} */
     @Value.NaturalOrder

@@ -1,5 +1,7 @@
 package io.hcp.api.postgresql;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdKeys;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +53,67 @@ public interface PostgresqlClient extends AutoCloseable {
      * @param tenantId whose
      */
     void admit(String tenantId);
+
+    /**
+     * Lets a tenant into its part by a role with a password. Roles that could log in before still can.
+     *
+     * @param tenantId which tenant
+     * @param login a role that is created if it does not exist, named as the tenant's id, an underscore and a suffix
+     */
+    default void admit(String tenantId, PostgresqlPassword login) {
+        throw new HcpException(
+                ErrorKind.UNSUPPORTED, getClass().getName() + " cannot set passwords", "use JdbcPostgresqlConnector");
+    }
+
+    /**
+     * Looks at a tenant's part and its roles.
+     *
+     * @param tenantId which tenant
+     * @return more than {@link #look} does
+     */
+    default PostgresqlAccess access(String tenantId) {
+        Part part = look(tenantId);
+        return new PostgresqlAccess(part, part.admitted() ? List.of(tenantId) : List.of(), false);
+    }
+
+    /**
+     * Ends the connections of all roles of a tenant but one, and lets them log in no more.
+     *
+     * @param tenantId which tenant
+     * @param kept the role that stays
+     * @throws HcpException with kind {@code CONFLICT} if nobody is connected as that role, so that the tenant must be using another
+     */
+    default void revokeOthers(String tenantId, String kept) {}
+
+    /**
+     * Tests whether the server authenticates tenants, with a role that does not exist.
+     *
+     * @param address the certificate and database of that role; the server is that of this client
+     * @param password its password, if tenants log in by passwords
+     * @return what the server answered, if tenants could not log in or would not be authenticated
+     */
+    default Optional<String> tryLogin(PostgresqlAddress address, Optional<PostgresqlPassword> password) {
+        return Optional.empty();
+    }
+
+    /**
+     * Tests a tenant's password.
+     *
+     * @param address its database; the server is that of this client
+     * @param password its role and password
+     * @return true only if the server says that the password is wrong
+     */
+    default boolean refuses(PostgresqlAddress address, PostgresqlPassword password) {
+        return false;
+    }
+
+    /** {@return what an administrator should know; empty if this client cannot tell} */
+    default Optional<PostgresqlHealth> health() {
+        return Optional.empty();
+    }
+
+    /** Gives the administrator the rights on the roles of tenants that PostgreSQL 16 and later require, while that is possible. */
+    default void prepareUpgrade() {}
 
     /** {@return true if this client can note the owner of a tenant's part} */
     default boolean notesOwners() {

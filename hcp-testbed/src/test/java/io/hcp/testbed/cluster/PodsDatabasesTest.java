@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,7 +93,8 @@ class PodsDatabasesTest {
     void apply_resources_areThoseOfEachServer() {
         assertThatThrownBy(() -> hcp.apply(STORE))
                 .hasMessageContaining("set cloudNativePg.resources if the namespace has a quota on limits");
-        assertThat(cluster().object("spec")).doesNotContainKey("resources");
+        assertThat(cluster().object("spec", "resources"))
+                .isEqualTo(Map.of("requests", Map.of("cpu", "100m", "memory", "256Mi")));
 
         applyInVain(DataStore.builder()
                 .name(NAME)
@@ -127,8 +133,36 @@ class PodsDatabasesTest {
         assertThat(world.objects().keySet()).noneMatch(id -> id.startsWith("Deployment "));
 
         world.pods().lackImages(image -> false);
+        Instant begun = world.time().instant();
         applyInVain(withImage("postgresql:17.6"));
+        assertThat(Duration.between(begun, world.time().instant()))
+                .as("20 minutes for the operator, and a moment for the image")
+                .isLessThan(Duration.ofMinutes(21));
         assertThat(image()).contains("postgresql:17.6");
         assertThat(world.objects().keySet()).noneMatch(id -> id.startsWith("Deployment "));
+    }
+
+    @Test
+    void apply_nameBeginsWithADigit_isRefusedBeforeAnythingIsStored() {
+        assertThatThrownBy(() -> hcp.apply(STORE.withName("1st")))
+                .isInstanceOf(InvalidSpecException.class)
+                .hasMessageContaining("begin it with a letter");
+
+        assertThat(world.objects().keySet()).noneMatch(id -> id.endsWith(" 1st"));
+    }
+
+    @Test
+    void apply_operatorHasGivenUp_endsAtOnce() {
+        applyInVain(STORE);
+        FakeUnderCluster operator = world.open();
+        try (Lease lease = operator.acquire("operator")) {
+            operator.objects()
+                    .replaceStatus(
+                            lease,
+                            cluster()
+                                    .with("Cluster is unrecoverable and needs manual intervention", "status", "phase"));
+        }
+
+        assertBlocked(() -> hcp.apply(STORE), "CloudNativePG has given up");
     }
 }

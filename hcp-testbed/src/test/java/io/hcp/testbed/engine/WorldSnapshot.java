@@ -118,7 +118,8 @@ final class WorldSnapshot {
                 .dataStore()
                 .name()
                 .flatMap(machine.dataStores()::find)
-                .map(store -> alone.sharing(machine.dataStores().address(store)))
+                .map(store -> alone.sharing(machine.dataStores()
+                        .address(store, alone.tenant().tenantId().orElseThrow())))
                 .orElse(alone));
     }
 

@@ -43,6 +43,7 @@ class CrashStepsProof {
     private static final Set<MachineTask> ELSEWHERE = EnumSet.of(
             MachineTask.SNAPSHOT,
             MachineTask.ADMIT,
+            MachineTask.REVOKE_LOGINS,
             MachineTask.EXCLUDE,
             MachineTask.WIPE,
             MachineTask.VERIFY,

@@ -23,7 +23,11 @@ final class PostgresProcess implements AutoCloseable {
 
     private final int port;
     private final Path log;
-    private final Process process;
+    private final Path programs;
+    private final String addresses;
+    private final List<Process> standbys = new ArrayList<>();
+    private Path data;
+    private Process process;
 
     /**
      * Starts it, and waits until it answers.
@@ -31,8 +35,10 @@ final class PostgresProcess implements AutoCloseable {
      * @param data a directory that is not there yet
      * @param addresses where it listens
      */
-    PostgresProcess(Path data, String addresses) throws IOException {
-        Path programs = PostgresPrograms.provide();
+    PostgresProcess(Path programs, Path data, String addresses) throws IOException {
+        this.programs = programs;
+        this.data = data;
+        this.addresses = addresses;
         log = data.resolveSibling("postgres.log");
         String unused = CommandLine.run(
                         LIMIT,
@@ -46,19 +52,60 @@ final class PostgresProcess implements AutoCloseable {
                                 "--no-locale"))
                 .orThrow();
         port = EtcdProcess.freePort();
-        process = new ProcessBuilder(asUser(
+        process = start(data, port);
+        await().atMost(LIMIT).pollInterval(Duration.ofMillis(50)).until(this::answers);
+    }
+
+    private Process start(Path directory, int at) throws IOException {
+        Process started = new ProcessBuilder(asUser(
                         programs.resolve("postgres").toString(),
                         "-D",
-                        data.toString(),
-                        "--port=" + port,
+                        directory.toString(),
+                        "--port=" + at,
                         "--listen_addresses=" + addresses,
                         "--unix_socket_directories=",
                         "--max_connections=300"))
                 .redirectErrorStream(true)
-                .redirectOutput(log.toFile())
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+        Runtime.getRuntime().addShutdownHook(new Thread(started::destroy));
+        return started;
+    }
+
+    private void run(String program, String... arguments) {
+        List<String> command = asUser(programs.resolve(program).toString());
+        command.addAll(List.of(arguments));
+        String unused = CommandLine.run(LIMIT, Map.of(), command).orThrow();
+    }
+
+    private Path standbyData() {
+        return data.resolveSibling(data.getFileName() + "-standby");
+    }
+
+    /** Copies the server as it is now, for {@link #failOver}. */
+    void copy() {
+        run(
+                "pg_basebackup",
+                "--pgdata=" + standbyData(),
+                "--host=127.0.0.1",
+                "--port=" + port,
+                "--username=" + SUPERUSER,
+                "--checkpoint=fast",
+                "--write-recovery-conf");
+    }
+
+    /** Starts the copy as a standby. */
+    void startStandby() throws IOException {
+        standbys.add(start(standbyData(), EtcdProcess.freePort()));
+    }
+
+    /** Ends the server at once, and promotes the copy at its address. */
+    void failOver() throws IOException {
+        close();
+        data = standbyData();
+        process = start(data, port);
         await().atMost(LIMIT).pollInterval(Duration.ofMillis(50)).until(this::answers);
+        run("pg_ctl", "promote", "--pgdata=" + data);
     }
 
     /** Root is refused; in a user namespace nobody is root, and what root owns is one's own. */
@@ -80,6 +127,10 @@ final class PostgresProcess implements AutoCloseable {
         } catch (SQLException e) {
             return false;
         }
+    }
+
+    String log() throws IOException {
+        return Files.readString(log);
     }
 
     int port() {
@@ -105,6 +156,11 @@ final class PostgresProcess implements AutoCloseable {
     /** Ends it at once; it still removes what it has in shared memory. */
     @Override
     public void close() {
+        end(process);
+        standbys.forEach(PostgresProcess::end);
+    }
+
+    private static void end(Process process) {
         if (process.isAlive()) {
             signal("QUIT", List.of(Long.toString(process.pid())));
         }

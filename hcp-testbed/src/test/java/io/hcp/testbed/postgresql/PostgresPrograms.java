@@ -44,7 +44,15 @@ final class PostgresPrograms {
 
     /** {@return the directory with {@code initdb} and {@code postgres}; without one the test is skipped, or fails in CI} */
     static Path provide() {
-        return CondaForge.provide("postgresql", MAJOR).orElseGet(PostgresPrograms::ofMachine);
+        return CondaForge.provide("postgresql", System.getProperty("hcp.postgresql", MAJOR))
+                .orElseGet(PostgresPrograms::ofMachine);
+    }
+
+    /** {@return the programs of one major version, which only conda-forge has} */
+    static Path provide(int major) {
+        Optional<Path> programs = CondaForge.provide("postgresql", Integer.toString(major));
+        Prerequisite.needs(programs.isPresent(), "there is no PostgreSQL " + major + ". Remedy: install micromamba");
+        return programs.orElseThrow();
     }
 
     private static Path ofMachine() {

@@ -1,6 +1,7 @@
 package io.hcp.testbed.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlAddress;
@@ -27,12 +28,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A real PostgreSQL that lets roles in by client certificates alone, and whose administrator is no superuser. */
+/** A real PostgreSQL that lets roles in by client certificates, and after {@link #describePasswords} also by passwords, and whose administrator is no superuser. */
 public final class PostgresServer implements AutoCloseable {
     /** The name of its description. */
     public static final String NAME = "databases";
 
-    private static final String ADMINISTRATOR = "hcp_administrator";
+    static final String ADMINISTRATOR = "hcp_administrator";
     private static final Duration LIFE = Duration.ofHours(2);
 
     private final CertificateAuthority authority =
@@ -52,11 +53,20 @@ public final class PostgresServer implements AutoCloseable {
      * @param host the address of this machine at which clients reach it
      */
     public PostgresServer(String host) {
+        this(host, PostgresPrograms.provide());
+    }
+
+    /** Starts one major version. */
+    PostgresServer(String host, int major) {
+        this(host, PostgresPrograms.provide(major));
+    }
+
+    private PostgresServer(String host, Path programs) {
         this.host = host;
         try {
             directory = Files.createTempDirectory("hcp-postgresql-");
             Path data = directory.resolve("data");
-            server = new PostgresProcess(data, "localhost," + host);
+            server = new PostgresProcess(programs, data, "localhost," + host);
             askForCertificates(data);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -66,8 +76,8 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     private void askForCertificates(Path data) throws IOException, SQLException {
-        Credential shown =
-                authority.issue(CertificateTemplate.server("localhost", LIFE).withIpAddresses(host), Clock.systemUTC());
+        Credential shown = authority.issue(
+                CertificateTemplate.server("postgresql", LIFE).withIpAddresses(host), Clock.systemUTC());
         Files.writeString(data.resolve("authority.crt"), authority.credential().certificatePem());
         Files.writeString(data.resolve("server.crt"), shown.certificatePem());
         Path key = Files.writeString(data.resolve("server.key"), shown.keyPem());
@@ -78,11 +88,55 @@ public final class PostgresServer implements AutoCloseable {
                 "GRANT CONNECT ON DATABASE postgres TO " + ADMINISTRATOR,
                 "ALTER SYSTEM SET ssl_ca_file = 'authority.crt'",
                 "ALTER SYSTEM SET ssl = on");
-        Files.writeString(data.resolve("pg_hba.conf"), """
-                host    all postgres all  trust
-                hostssl all all      all  cert
-                """);
+        authenticate("hostssl all all all cert");
+    }
+
+    /** Replaces the lines of pg_hba.conf for everybody but the superuser, and waits until they apply. */
+    void authenticate(String... lines) throws IOException, SQLException {
+        String loaded = ask("SELECT pg_conf_load_time()").get(0);
+        Files.writeString(
+                directory.resolve("data/pg_hba.conf"),
+                "host all,replication postgres all trust\n" + String.join("\n", lines) + "\n");
         run("SELECT pg_reload_conf()");
+        await().pollInterval(Duration.ofMillis(10))
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> !ask("SELECT pg_conf_load_time()").contains(loaded));
+    }
+
+    /** Returns the first column of a query by the superuser. */
+    List<String> ask(String sql) throws SQLException {
+        try (Connection connection = server.connect();
+                Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            List<String> all = new ArrayList<>();
+            while (rows.next()) {
+                all.add(rows.getString(1));
+            }
+            return all;
+        }
+    }
+
+    PostgresProcess process() {
+        return server;
+    }
+
+    String trustBundle() {
+        return authority.credential().certificatePem();
+    }
+
+    /** Lets roles in by passwords, too, writes the secrets for that, and says how tenants find it then. */
+    DataStore describePasswords(Secrets secrets) throws IOException, SQLException {
+        run("CREATE ROLE " + PasswordSecrets.ADMINISTRATOR + " LOGIN CREATEROLE CREATEDB IN ROLE " + ADMINISTRATOR);
+        authenticate(PasswordSecrets.LOGINS.toArray(String[]::new));
+        secrets.write(PasswordSecrets.SERVER_CA, "ca.crt", trustBundle());
+        rotate(secrets);
+        return PasswordSecrets.describe(address());
+    }
+
+    /** Replaces the administrator's password and the signer. */
+    void rotate(Secrets secrets) throws SQLException {
+        run("ALTER ROLE " + PasswordSecrets.ADMINISTRATOR + " PASSWORD '" + new PasswordSecrets(secrets).rotate()
+                + "'");
     }
 
     /** Runs SQL as the superuser. */

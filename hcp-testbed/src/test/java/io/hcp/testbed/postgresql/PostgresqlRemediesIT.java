@@ -2,7 +2,10 @@ package io.hcp.testbed.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.hcp.api.Condition;
+import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DataStore;
@@ -11,8 +14,12 @@ import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlClient.Part;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+import io.hcp.pki.CertificateAuthority;
+import io.hcp.pki.Credential;
 import io.hcp.testbed.local.RealStore;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,14 +108,69 @@ class PostgresqlRemediesIT {
     void apply_serverOpenToTenantsAndAdministratorTooWeak_worksOnceItIsSetUp(@TempDir Path data) throws Exception {
         DataStore store = server.describe((secret, entry, text) -> RealStore.write(data, secret, entry, text));
         server.run("GRANT CONNECT ON DATABASE template1 TO PUBLIC", "ALTER ROLE hcp_administrator NOCREATEDB");
-        try (HostedControlPlanes hcp =
-                HostedControlPlanes.local(o -> o.dataDirectory(data).postgresql(new JdbcPostgresqlConnector()))) {
+        try (HostedControlPlanes hcp = local(data)) {
             assertThat(remedy(ErrorKind.BLOCKED, () -> hcp.apply(store)))
-                    .contains("give that role CREATEROLE and CREATEDB")
-                    .contains("run REVOKE CONNECT ON DATABASE ... FROM PUBLIC for each of them");
-            server.run("REVOKE CONNECT ON DATABASE template1 FROM PUBLIC", "ALTER ROLE hcp_administrator CREATEDB");
+                    .contains("give that role CREATEROLE and CREATEDB");
+            server.run("ALTER ROLE hcp_administrator CREATEDB");
+            SharedDataStore applied = hcp.apply(store);
+            assertThat(applied.status().usedBy()).isEmpty();
+            assertThat(condition(applied, "Isolated").message())
+                    .contains("[template1]", "run REVOKE CONNECT ON DATABASE ... FROM PUBLIC for each of them");
 
-            assertThat(hcp.apply(store).status().usedBy()).isEmpty();
+            server.run("REVOKE CONNECT ON DATABASE template1 FROM PUBLIC");
+
+            assertThat(condition(applied, "Isolated").status()).isEqualTo(Condition.Status.TRUE);
+        }
+    }
+
+    private static Condition condition(SharedDataStore store, String type) {
+        return store.conditions().stream()
+                .filter(one -> one.type().equals(type))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static HostedControlPlanes local(Path data) {
+        return HostedControlPlanes.local(o -> o.dataDirectory(data).postgresql(new JdbcPostgresqlConnector()));
+    }
+
+    @Test
+    void apply_serverDoesNotTrustTheSigner_worksWithOneThatItTrusts(@TempDir Path data) {
+        PostgresServer.Secrets secrets = (secret, entry, text) -> RealStore.write(data, secret, entry, text);
+        DataStore store = server.describe(secrets);
+        Credential unknown = CertificateAuthority.create("unknown", Duration.ofDays(1), Clock.systemUTC())
+                .credential();
+        secrets.write("postgresql-tenants", "tls.crt", unknown.certificatePem());
+        secrets.write("postgresql-tenants", "tls.key", unknown.keyPem());
+        try (HostedControlPlanes hcp = local(data)) {
+            assertThat(remedy(ErrorKind.BLOCKED, () -> hcp.apply(store))).contains("ssl_ca_file");
+            assertThat(hcp.dataStores()).isEmpty();
+
+            assertThat(hcp.apply(server.describe(secrets)).status().ready().status())
+                    .isEqualTo(Condition.Status.TRUE);
+        }
+    }
+
+    /** An upgrade from PostgreSQL 15 leaves the roles of the first version like this. */
+    @Test
+    void remove_administratorLacksTheAdminOption_worksOnceItIsGranted(@TempDir Path data) throws Exception {
+        assumeTrue(server.version() >= 16);
+        try (HostedControlPlanes hcp = local(data);
+                PostgresqlClient client = server.administrator()) {
+            SharedDataStore store =
+                    hcp.apply(server.describe((secret, entry, text) -> RealStore.write(data, secret, entry, text)));
+            client.admit(TENANT);
+            server.run(
+                    "REVOKE " + TENANT + " FROM hcp_administrator CASCADE",
+                    "GRANT " + TENANT + " TO hcp_administrator");
+            client.admit(TENANT);
+
+            assertThat(remedy(ErrorKind.BLOCKED, () -> client.remove(TENANT))).contains("RolesManaged");
+            String message = condition(store, "RolesManaged").message();
+            server.run(message.substring(message.indexOf("GRANT ")));
+
+            client.remove(TENANT);
+            assertThat(condition(store, "RolesManaged").status()).isEqualTo(Condition.Status.TRUE);
         }
     }
 }

@@ -1,33 +1,30 @@
 package io.hcp.datastore.postgresql;
 
+import static io.hcp.datastore.postgresql.Sql.is;
+import static io.hcp.datastore.postgresql.Sql.quoted;
+import static io.hcp.datastore.postgresql.Sql.run;
+import static io.hcp.datastore.postgresql.Sql.texts;
+
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.postgresql.PostgresqlAccess;
+import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlHealth;
+import io.hcp.api.postgresql.PostgresqlPassword;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Speaks SQL as the administrator. Each method can be made again after an interruption at any point. */
 final class JdbcPostgresqlClient implements PostgresqlClient {
-    /** Told by a comment on them: databases of others may have a tenant's name. */
-    private static final String MARK = "part of a tenant of hcp.io";
-
-    /**
-     * Each kine opens ten at most; there are up to five replicas, and as many more during a roll. No tenant gets more than half of
-     * what the server has.
-     */
-    private static final String CONNECTIONS = "SELECT least(100, current_setting('max_connections')::int / 2)";
-
-    private static final int SINCE_SEPARATE_GRANTS = 16;
+    private static final String MARK = TenantRoles.MARK;
 
     private final Login login;
     private final Connection connection;
@@ -58,37 +55,6 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
         }
     }
 
-    private static void run(Connection where, String... statements) throws SQLException {
-        try (Statement statement = where.createStatement()) {
-            for (String sql : statements) {
-                statement.execute(sql);
-            }
-        }
-    }
-
-    private static List<String> texts(Connection where, String sql, String... parameters) throws SQLException {
-        try (PreparedStatement statement = where.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setString(i + 1, parameters[i]);
-            }
-            try (ResultSet rows = statement.executeQuery()) {
-                List<String> texts = new ArrayList<>();
-                while (rows.next()) {
-                    texts.add(rows.getString(1));
-                }
-                return texts;
-            }
-        }
-    }
-
-    private static boolean is(Connection where, String sql, String... parameters) throws SQLException {
-        return texts(where, sql, parameters).contains("t");
-    }
-
-    private static String quoted(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
-    }
-
     @Override
     public Server server() {
         return on(
@@ -106,7 +72,39 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
     }
 
     @Override
+    public Optional<PostgresqlHealth> health() {
+        return Optional.of(on(connection, ServerHealth::read));
+    }
+
+    @Override
+    public void prepareUpgrade() {
+        boolean unused = on(connection, there -> {
+            TenantRoles.grantAdminOption(there);
+            return true;
+        });
+    }
+
+    @Override
+    public Optional<String> tryLogin(PostgresqlAddress address, Optional<PostgresqlPassword> password) {
+        Supplier<Optional<String>> trial = () -> TrialLogin.refusal(address.through(login.server()), password);
+        return trial.get().flatMap(first -> {
+            Server unused = server(); // throws if a failover has ended this connection, too
+            return trial.get();
+        });
+    }
+
+    @Override
+    public boolean refuses(PostgresqlAddress address, PostgresqlPassword password) {
+        return TrialLogin.isWrong(address.through(login.server()), password);
+    }
+
+    @Override
     public Part look(String tenantId) {
+        return access(tenantId).part();
+    }
+
+    @Override
+    public PostgresqlAccess access(String tenantId) {
         return on(connection, there -> {
             if (is(
                     there,
@@ -120,14 +118,13 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
                                 + " NOSUPERUSER NOCREATEROLE NOCREATEDB NOREPLICATION NOBYPASSRLS");
             }
             if (!isFinished(there, tenantId)) {
-                return new Part(false, false);
+                return new PostgresqlAccess(new Part(false, false), List.of(), false);
             }
-            boolean enters = is(
-                    there,
-                    "SELECT rolcanlogin AND has_database_privilege(rolname, rolname, 'CONNECT') FROM pg_roles WHERE"
-                            + " rolname = ?",
-                    tenantId);
-            return in(tenantId, inside -> look(inside, enters));
+            List<String> logins = new TenantRoles(there, tenantId).logins();
+            return in(
+                    tenantId,
+                    inside -> new PostgresqlAccess(
+                            look(inside, !logins.isEmpty()), logins, !is(inside, KineTable.IS_CURRENT)));
         });
     }
 
@@ -168,15 +165,26 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
 
     @Override
     public void admit(String tenantId) {
+        admit(tenantId, Optional.empty());
+    }
+
+    @Override
+    public void admit(String tenantId, PostgresqlPassword password) {
+        admit(tenantId, Optional.of(password));
+    }
+
+    private void admit(String tenantId, Optional<PostgresqlPassword> password) {
         String name = quoted(tenantId);
         boolean unused = on(connection, there -> {
             boolean isThere = isPart(there, tenantId);
-            mark(there, tenantId);
-            run(
-                    there,
-                    "ALTER ROLE " + name + " LOGIN CONNECTION LIMIT "
-                            + texts(there, CONNECTIONS).get(0),
-                    grantToAdministrator(there, name));
+            TenantRoles roles = new TenantRoles(there, tenantId);
+            if (password.isEmpty()
+                    && isThere
+                    && roles.isUnmanaged()
+                    && roles.logins().contains(tenantId)) { // its table can be updated all the same
+                return in(tenantId, inside -> KineTable.create(inside, name));
+            }
+            roles.createOwner();
             if (!isThere) { // everybody could enter it until that is revoked
                 run(there, "CREATE DATABASE " + name + " TEMPLATE template0 ENCODING 'UTF8' ALLOW_CONNECTIONS false");
             }
@@ -185,45 +193,29 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
                     "COMMENT ON DATABASE " + name + " IS '" + MARK + "'",
                     "REVOKE ALL ON DATABASE " + name + " FROM PUBLIC",
                     "GRANT CONNECT ON DATABASE " + name + " TO " + name,
-                    "ALTER DATABASE " + name + " ALLOW_CONNECTIONS true",
-                    "ALTER ROLE " + name + " IN DATABASE " + name + " SET search_path = " + KineTable.SCHEMA);
-            for (String limit : KineTable.LIMITS) {
-                run(there, "ALTER ROLE " + name + " IN DATABASE " + name + " SET " + limit);
-            }
-            return in(tenantId, inside -> {
-                run(
-                        inside,
-                        "REVOKE ALL ON SCHEMA public FROM PUBLIC",
-                        "CREATE SCHEMA IF NOT EXISTS " + KineTable.SCHEMA + " AUTHORIZATION " + name,
-                        "SET ROLE " + name);
-                run(inside, KineTable.STATEMENTS.toArray(String[]::new));
-                return true;
-            });
+                    "ALTER DATABASE " + name + " ALLOW_CONNECTIONS true");
+            roles.allow(password);
+            return in(tenantId, inside -> KineTable.create(inside, name));
         });
     }
 
-    /** A role is known as a tenant's from its first moment on. */
-    private static void mark(Connection there, String tenantId) throws SQLException {
-        String comment = "COMMENT ON ROLE " + quoted(tenantId) + " IS '" + MARK + "'";
-        if (is(there, "SELECT true FROM pg_roles WHERE rolname = ?", tenantId)) {
-            run(there, comment);
-            return;
+    @Override
+    public void revokeOthers(String tenantId, String kept) {
+        if (!on(connection, there -> is(there, "SELECT true FROM pg_stat_activity WHERE usename = ?", kept))) {
+            throw new HcpException(
+                    ErrorKind.CONFLICT,
+                    "nobody is connected as role " + kept + ", so the tenant's other logins stay",
+                    "reconcile the tenant again");
         }
-        there.setAutoCommit(false);
-        try {
-            run(there, "CREATE ROLE " + quoted(tenantId), comment);
-            there.commit();
-        } finally {
-            there.setAutoCommit(true);
-        }
+        revokeAllBut(tenantId, kept);
     }
 
-    /** Who gives away a schema has to be able to act as the one who gets it. */
-    private static String grantToAdministrator(Connection there, String name) throws SQLException {
-        String grant = "GRANT " + name + " TO CURRENT_USER";
-        return there.getMetaData().getDatabaseMajorVersion() < SINCE_SEPARATE_GRANTS
-                ? grant
-                : grant + " WITH INHERIT TRUE, SET TRUE";
+    private void revokeAllBut(String tenantId, String kept) {
+        boolean unused = on(connection, there -> {
+            boolean isThere = isPart(there, tenantId);
+            new TenantRoles(there, tenantId).revokeAllBut(kept);
+            return isThere;
+        });
     }
 
     @Override
@@ -262,14 +254,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
 
     @Override
     public void exclude(String tenantId) {
-        boolean unused = on(connection, there -> {
-            boolean unusedPart = isPart(there, tenantId);
-            if (is(there, "SELECT true FROM pg_roles WHERE rolname = ?", tenantId)) {
-                run(there, "ALTER ROLE " + quoted(tenantId) + " NOLOGIN");
-            }
-            return texts(there, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ?", tenantId)
-                    .isEmpty();
-        });
+        revokeAllBut(tenantId, "");
     }
 
     @Override
@@ -279,7 +264,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
             if (isPart(there, tenantId)) {
                 run(there, "DROP DATABASE " + quoted(tenantId) + " WITH (FORCE)");
             }
-            run(there, "DROP ROLE IF EXISTS " + quoted(tenantId));
+            new TenantRoles(there, tenantId).dropAll();
             return true;
         });
     }

@@ -5,12 +5,22 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlConnector;
+import io.hcp.api.postgresql.PostgresqlPassword;
+import java.util.Optional;
 
 /** Connects to PostgreSQL 14 or later with the driver of the PostgreSQL project. Immutable and thread-safe. */
 public final class JdbcPostgresqlConnector implements PostgresqlConnector {
     @Override
     public PostgresqlClient connect(PostgresqlAddress address) {
-        Login login = Login.of(address);
+        return connect(address, Login.of(address, Optional.empty()));
+    }
+
+    @Override
+    public PostgresqlClient connect(PostgresqlAddress address, PostgresqlPassword password) {
+        return connect(address, Login.of(address, Optional.of(password)));
+    }
+
+    private static PostgresqlClient connect(PostgresqlAddress address, Login login) {
         try {
             return new JdbcPostgresqlClient(login, login.open(address.database()));
         } catch (HcpException e) {

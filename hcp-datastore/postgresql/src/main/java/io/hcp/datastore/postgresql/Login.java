@@ -3,9 +3,11 @@ package io.hcp.datastore.postgresql;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.postgresql.PostgresqlAddress;
+import io.hcp.api.postgresql.PostgresqlPassword;
 import io.hcp.pki.Credential;
 import io.hcp.pki.TlsContexts;
 import java.io.ByteArrayInputStream;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -13,25 +15,37 @@ import java.security.cert.X509Certificate;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
+import javax.net.ssl.SSLContext;
 import org.postgresql.Driver;
 
-/** One role's way to one server. Its text form shows no key. */
+/** One role's way to one server. Its text form shows no key or password. */
 record Login(String server, Properties connection, String tls) implements AutoCloseable {
     private static final String SECONDS = "10";
 
-    static Login of(PostgresqlAddress address) {
-        Credential client = Credential.parse(address.certificate(), address.key());
+    static Login of(PostgresqlAddress address, Optional<PostgresqlPassword> password) {
         Properties connection = new Properties();
-        connection.setProperty("user", role(client.certificate()));
+        SSLContext context;
+        if (password.isPresent()) {
+            connection.setProperty("user", password.get().role());
+            connection.setProperty("password", password.get().password());
+            context = TlsContexts.client(authorities(address));
+        } else {
+            Credential client = Credential.parse(address.certificate(), address.key());
+            connection.setProperty("user", role(client.certificate()));
+            context = TlsContexts.client(authorities(address), client);
+        }
         connection.setProperty("sslmode", "verify-ca");
         connection.setProperty("connectTimeout", SECONDS);
         connection.setProperty("loginTimeout", SECONDS);
         connection.setProperty("socketTimeout", "60");
         connection.setProperty("ApplicationName", "hcp");
-        String tls = MemoryTls.use(TlsContexts.client(authorities(address), client), address.serverName(), connection);
+        connection.setProperty(
+                "currentSchema", "pg_catalog"); // tenants may be able to create functions in schema public
+        String tls = MemoryTls.use(context, address.serverName(), connection);
         return new Login(address.server(), connection, tls);
     }
 
@@ -50,7 +64,8 @@ record Login(String server, Properties connection, String tls) implements AutoCl
         } catch (CertificateException e) {
             throw new HcpException(
                     ErrorKind.PKI_DAMAGED,
-                    "the authorities of the PostgreSQL server at " + address + " cannot be read",
+                    "the authorities of the PostgreSQL server at " + address
+                            + " cannot be read from ca.crt of serverCa, if that is set, or of the administrator",
                     "correct ca.crt of the administrator's secret",
                     e);
         }
@@ -71,14 +86,19 @@ record Login(String server, Properties connection, String tls) implements AutoCl
 
     Connection open(String database) {
         try {
-            Connection opened = new Driver().connect("jdbc:postgresql://" + server + "/" + database, connection);
-            if (opened == null) {
-                throw new SQLException("the driver does not take the address");
-            }
-            return opened;
+            return connect(database);
         } catch (SQLException e) {
             throw Failures.of(server, e);
         }
+    }
+
+    Connection connect(String database) throws SQLException {
+        String url = "jdbc:postgresql://" + server + "/" + URLEncoder.encode(database, StandardCharsets.UTF_8);
+        Connection opened = new Driver().connect(url, connection);
+        if (opened == null) {
+            throw new SQLException("the driver does not take the address");
+        }
+        return opened;
     }
 
     @Override

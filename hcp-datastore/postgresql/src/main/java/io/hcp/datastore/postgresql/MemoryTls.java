@@ -34,9 +34,12 @@ public final class MemoryTls extends WrappedFactory {
                 .getSocketFactory();
     }
 
-    /** The server may be reached by another name than its certificate has. */
+    /** The server may be reached by another name than its certificate has. An empty name is not checked. */
     @Override
     public Socket createSocket(Socket connected, String host, int port, boolean autoClose) throws IOException {
+        if (name.isEmpty()) {
+            return super.createSocket(connected, host, port, autoClose);
+        }
         SSLSocket socket = (SSLSocket) super.createSocket(connected, name, port, autoClose);
         SSLParameters checks = socket.getSSLParameters();
         checks.setEndpointIdentificationAlgorithm("HTTPS");

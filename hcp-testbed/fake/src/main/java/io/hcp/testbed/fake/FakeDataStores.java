@@ -8,6 +8,7 @@ import io.hcp.api.etcd.EtcdIdentity;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
 import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.DataStores;
@@ -122,7 +123,7 @@ final class FakeDataStores implements DataStores {
     }
 
     @Override
-    public StoreAddress address(DataStore store) {
+    public StoreAddress address(DataStore store, String tenantId) {
         return machine.door().pass("dataStores.address", "", CallInterceptor.FailureKind.READ, () -> {
             StoreServer.of(store).administrator().ifPresent(this::requireSecret);
             return new StoreAddress(
@@ -140,9 +141,18 @@ final class FakeDataStores implements DataStores {
     }
 
     /** Only a real one is worth trying. */
+    private static HcpException noPostgresql() {
+        return new HcpException(ErrorKind.UNSUPPORTED, "no PostgreSQL is imagined", "use a real one");
+    }
+
+    @Override
+    public DatabaseLogin login(DataStore store, String tenantId) {
+        throw noPostgresql();
+    }
+
     @Override
     public PostgresqlClient database(DataStore store) {
-        throw new HcpException(ErrorKind.UNSUPPORTED, "no PostgreSQL is imagined", "use a real one");
+        throw noPostgresql();
     }
 
     @Override

@@ -24,7 +24,37 @@ public final class DebianImage {
               bookworm FILE.new.tar
             mv FILE.new.tar FILE""";
 
+    private static final String EXTEND = """
+            root=$(mktemp -d); trap 'rm -rf "$root"' EXIT
+            chmod 755 "$root"; cd "$root"
+            SCRIPT
+            cp BASE FILE.new.tar
+            tar --append --file FILE.new.tar --owner=0 --group=0 --mode=a+rX ./*
+            mv FILE.new.tar FILE""";
+
     private DebianImage() {}
+
+    /**
+     * Adds files to an image of this class, once per machine.
+     *
+     * @param base that image
+     * @param name the name of the new one
+     * @param file what it is called in the cache
+     * @param script what puts the files into the working directory, which stands for the root
+     * @param entrypoint what it runs
+     * @return the image
+     */
+    public static Image extend(Image base, String name, String file, String script, List<String> entrypoint) {
+        Path archive = Programs.cache().resolve("under").resolve(file + ".tar");
+        if (!Files.exists(archive)) {
+            String all = EXTEND.replace("FILE", archive.toString())
+                    .replace("BASE", base.root().orElseThrow().toString())
+                    .replace("SCRIPT", script);
+            String unused = CommandLine.run(LIMIT, Map.of(), List.of("bash", "-euc", all))
+                    .orThrow();
+        }
+        return new Image(name, Map.of(), Map.of(), entrypoint, List.of(), Optional.of(archive));
+    }
 
     /**
      * Makes an image, once per machine: that takes some minutes.

@@ -9,6 +9,7 @@ import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlConnector;
 import io.hcp.api.spi.TenantLease;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import java.util.Optional;
 
 /**
@@ -36,14 +37,17 @@ public record Connectors(Optional<EtcdConnector> etcd, Optional<PostgresqlConnec
     /**
      * Connects to a PostgreSQL server.
      *
-     * @param address where it is, and who asks
+     * @param login where it is, and who asks
      * @return a client, which the caller closes
      * @throws HcpException with kind {@code UNSUPPORTED} if there is nothing to connect with
      */
-    public PostgresqlClient connect(PostgresqlAddress address) {
-        return postgresql
-                .orElseThrow(() -> missing(address, "postgresql", "JdbcPostgresqlConnector"))
-                .connect(address);
+    public PostgresqlClient connect(DatabaseLogin login) {
+        PostgresqlAddress address = login.address();
+        PostgresqlConnector connector =
+                postgresql.orElseThrow(() -> missing(address, "postgresql", "JdbcPostgresqlConnector"));
+        return login.password()
+                .map(password -> connector.connect(address, password))
+                .orElseGet(() -> connector.connect(address));
     }
 
     private static HcpException missing(Object address, String what, String connector) {
@@ -64,7 +68,6 @@ public record Connectors(Optional<EtcdConnector> etcd, Optional<PostgresqlConnec
         LeasedClients clients = new LeasedClients(lease);
         return new Connectors(
                 etcd.map(connector -> address -> clients.guard(EtcdClient.class, connector.connect(address))),
-                postgresql.map(
-                        connector -> address -> clients.guard(PostgresqlClient.class, connector.connect(address))));
+                postgresql.map(clients::guard));
     }
 }

@@ -3,6 +3,10 @@ package io.hcp.core.internal.datastore;
 import io.hcp.api.etcd.EtcdAuth;
 import io.hcp.api.etcd.EtcdCluster;
 import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.postgresql.PostgresqlAddress;
+import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlConnector;
+import io.hcp.api.postgresql.PostgresqlPassword;
 import io.hcp.api.spi.TenantLease;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -18,6 +22,20 @@ import org.jspecify.annotations.Nullable;
 record LeasedClients(TenantLease lease) {
     /** The parts of a client that send its requests. */
     private static final Set<Class<?>> PARTS = Set.of(EtcdKeys.class, EtcdAuth.class, EtcdCluster.class);
+
+    PostgresqlConnector guard(PostgresqlConnector connector) {
+        return new PostgresqlConnector() {
+            @Override
+            public PostgresqlClient connect(PostgresqlAddress address) {
+                return guard(PostgresqlClient.class, connector.connect(address));
+            }
+
+            @Override
+            public PostgresqlClient connect(PostgresqlAddress address, PostgresqlPassword password) {
+                return guard(PostgresqlClient.class, connector.connect(address, password));
+            }
+        };
+    }
 
     <T> T guard(Class<T> type, Object client) {
         return type.cast(Proxy.newProxyInstance(

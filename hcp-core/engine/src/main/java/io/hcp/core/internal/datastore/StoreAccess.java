@@ -5,8 +5,11 @@ import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdIdentity;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.SharedPostgresql;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlPassword;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
 import io.hcp.pki.Credential;
 import io.hcp.pki.DataStoreAuthority;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -30,6 +34,7 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
     /** The role that looks after a PostgreSQL cluster which the library has made. */
     public static final String ADMINISTRATOR = "hcp";
 
+    private static final int SUFFIX = 8;
     private static final Duration VISIT = Duration.ofMinutes(10);
 
     /** Where secrets are. */
@@ -53,18 +58,50 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
     }
 
     /**
-     * Tells API servers where a datastore is.
+     * Tells a tenant's API servers where a datastore is.
      *
-     * @param described the description
-     * @return where it is, and whom to trust there
+     * @param described the datastore
+     * @param tenantId the tenant
+     * @return its endpoints, whom to trust there, and the tenant's password if it has one
      */
-    public StoreAddress address(DataStore described) {
-        return address(described, administrator(described));
+    public StoreAddress address(DataStore described, String tenantId) {
+        return new StoreAddress(
+                StoreServer.of(described).endpoints(),
+                trustBundle(described),
+                StoreServer.isSql(described),
+                verifiesHostname(described),
+                password(described, tenantId));
     }
 
-    private static StoreAddress address(DataStore described, UnaryOperator<String> administrator) {
-        return new StoreAddress(
-                StoreServer.of(described).endpoints(), administrator.apply("ca.crt"), StoreServer.isSql(described));
+    private String trustBundle(DataStore described) {
+        return serverCa(described).orElseGet(() -> administrator(described)).apply("ca.crt");
+    }
+
+    private Optional<UnaryOperator<String>> serverCa(DataStore described) {
+        return described.postgresql().flatMap(SharedPostgresql::serverCa).map(secrets::entries);
+    }
+
+    private static boolean verifiesHostname(DataStore described) {
+        return described
+                .postgresql()
+                .filter(SharedPostgresql::skipHostnameVerification)
+                .isEmpty();
+    }
+
+    /**
+     * Derives a tenant's password. Another signer gives another role, so that both passwords are valid during a rollout.
+     *
+     * @param described the datastore
+     * @param tenantId the tenant
+     * @return empty if tenants log in by certificates
+     */
+    public Optional<PostgresqlPassword> password(DataStore described, String tenantId) {
+        if (!StoreServer.hasPasswords(described)) {
+            return Optional.empty();
+        }
+        DataStoreAuthority signer = authority(described, tenantId);
+        return Optional.of(new PostgresqlPassword(
+                tenantId + "_" + signer.derive("role").substring(0, SUFFIX), signer.derive("password")));
     }
 
     private UnaryOperator<String> administrator(DataStore described) {
@@ -92,7 +129,8 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
     public EtcdClient connect(DataStore described) {
         UnaryOperator<String> administrator = administrator(described);
         return connect(
-                address(described, administrator),
+                described,
+                administrator.apply("ca.crt"),
                 new EtcdIdentity(administrator.apply("tls.crt"), administrator.apply("tls.key")));
     }
 
@@ -105,53 +143,78 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
      */
     public EtcdClient connect(DataStore described, String tenantId) {
         Credential visitor = authority(described, tenantId).issue(VISIT, clock);
-        return connect(address(described), new EtcdIdentity(visitor.certificatePem(), visitor.keyPem()));
+        return connect(described, trustBundle(described), new EtcdIdentity(visitor.certificatePem(), visitor.keyPem()));
     }
 
-    private EtcdClient connect(StoreAddress address, EtcdIdentity identity) {
-        List<URI> endpoints = address.endpoints().stream().map(URI::create).toList();
-        return connect(EtcdAddress.of(endpoints, address.trustBundle(), identity));
-    }
-
-    /**
-     * Tells where a PostgreSQL server is, to be entered as its administrator.
-     *
-     * @param described the description
-     * @return where it is, and who asks
-     */
-    public PostgresqlAddress administratorOf(DataStore described) {
-        UnaryOperator<String> administrator = administrator(described);
-        return new PostgresqlAddress(
-                StoreServer.of(described).endpoints().get(0),
-                administrator.apply("ca.crt"),
-                administrator.apply("tls.crt"),
-                administrator.apply("tls.key"));
+    private EtcdClient connect(DataStore described, String trustBundle, EtcdIdentity identity) {
+        List<URI> endpoints =
+                StoreServer.of(described).endpoints().stream().map(URI::create).toList();
+        return connect(EtcdAddress.of(endpoints, trustBundle, identity));
     }
 
     /**
-     * Tells where a tenant's database is, to be entered as that tenant, with a certificate that is made for this.
+     * Reads the administrator's present credentials for a PostgreSQL server.
      *
-     * @param described the description
-     * @param tenantId whose
-     * @return where it is, and who asks
+     * @param described the datastore
+     * @return the login
      */
-    public PostgresqlAddress tenantOf(DataStore described, String tenantId) {
-        StoreAddress address = address(described);
+    public DatabaseLogin administratorOf(DataStore described) {
+        UnaryOperator<String> secret = administrator(described);
+        String trusted = serverCa(described).orElse(secret).apply("ca.crt");
+        String database =
+                described.postgresql().flatMap(SharedPostgresql::database).orElse("postgres");
+        if (StoreServer.hasPasswords(described)) {
+            PostgresqlPassword password =
+                    new PostgresqlPassword(line(secret.apply("username")), line(secret.apply("password")));
+            return new DatabaseLogin(server(described, trusted, "", "").into(database), Optional.of(password));
+        }
+        return new DatabaseLogin(
+                server(described, trusted, secret.apply("tls.crt"), secret.apply("tls.key"))
+                        .into(database),
+                Optional.empty());
+    }
+
+    /** Editors and {@code echo} add a line break, and some a byte order mark. */
+    private static String line(String text) {
+        return text.replaceAll("^\\uFEFF|[\\r\\n]+\\z", "");
+    }
+
+    /**
+     * Makes a login to a tenant's database: with its password, or with a short-lived certificate.
+     *
+     * @param described the datastore
+     * @param tenantId the tenant
+     * @return the login
+     */
+    public DatabaseLogin tenantOf(DataStore described, String tenantId) {
+        Optional<PostgresqlPassword> password = password(described, tenantId);
+        if (password.isPresent()) {
+            return new DatabaseLogin(
+                    server(described, trustBundle(described), "", "").into(tenantId), password);
+        }
         Credential visitor = authority(described, tenantId).issue(VISIT, clock);
-        return new PostgresqlAddress(
-                        address.endpoints().get(0), address.trustBundle(), visitor.certificatePem(), visitor.keyPem())
-                .into(tenantId);
+        return new DatabaseLogin(
+                server(described, trustBundle(described), visitor.certificatePem(), visitor.keyPem())
+                        .into(tenantId),
+                password);
+    }
+
+    private static PostgresqlAddress server(DataStore described, String trusted, String certificate, String key) {
+        PostgresqlAddress verified =
+                new PostgresqlAddress(StoreServer.of(described).endpoints().get(0), trusted, certificate, key);
+        return verifiesHostname(described)
+                ? verified
+                : new PostgresqlAddress(verified.server(), "", trusted, certificate, key, verified.database());
     }
 
     /**
      * Connects to a PostgreSQL server.
      *
-     * @param address where it is, and who asks
+     * @param login where, and as whom
      * @return a client, which the caller closes
-     * @throws HcpException with kind {@code UNSUPPORTED} if there is nothing to connect with
      */
-    public PostgresqlClient connect(PostgresqlAddress address) {
-        return connectors.connect(address);
+    public PostgresqlClient connect(DatabaseLogin login) {
+        return connectors.connect(login);
     }
 
     /**

@@ -1,7 +1,9 @@
 package io.hcp.core.internal.datastore;
 
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.PostgresqlLogin;
 import io.hcp.api.model.SharedEtcd;
+import io.hcp.api.model.SharedPostgresql;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,5 +50,15 @@ public record StoreServer(String field, List<String> endpoints, Optional<String>
      */
     public static boolean isSql(DataStore described) {
         return described.etcd().isEmpty();
+    }
+
+    /**
+     * Tells how roles log in to a datastore.
+     *
+     * @param described the datastore
+     * @return true for passwords, false for certificates
+     */
+    public static boolean hasPasswords(DataStore described) {
+        return described.postgresql().flatMap(SharedPostgresql::login).equals(Optional.of(PostgresqlLogin.PASSWORD));
     }
 }

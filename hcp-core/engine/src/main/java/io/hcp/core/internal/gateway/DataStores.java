@@ -1,10 +1,12 @@
 package io.hcp.core.internal.gateway;
 
+import io.hcp.api.Condition;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
 import java.util.List;
 import java.util.Optional;
@@ -76,10 +78,30 @@ public interface DataStores {
      * Tells API servers where a datastore is.
      *
      * @param described the description
+     * @param tenantId whose API servers
      * @return where it is, and whom to trust there
      * @throws HcpException with kind {@code IO} if the secret cannot be read
      */
-    StoreAddress address(DataStore described);
+    StoreAddress address(DataStore described, String tenantId);
+
+    /**
+     * Makes a login to a tenant's database.
+     *
+     * @param described a PostgreSQL server
+     * @param tenantId the tenant
+     * @return where, and as whom
+     */
+    DatabaseLogin login(DataStore described, String tenantId);
+
+    /**
+     * Reads what the operator of a PostgreSQL cluster that was made here reports.
+     *
+     * @param described the datastore
+     * @return none for other datastores
+     */
+    default List<Condition> operatorConditions(DataStore described) {
+        return List.of();
+    }
 
     /**
      * Connects as the administrator.

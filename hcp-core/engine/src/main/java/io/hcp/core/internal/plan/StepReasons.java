@@ -32,8 +32,17 @@ public record StepReasons(TenantControlPlane wanted, ObservedTenant observed) {
     /** {@return why the tenant has to be let into the datastore that it shares} */
     public Optional<String> toAdmit() {
         return observed.store()
-                .filter(store -> !store.admitted())
-                .map(store -> "\"" + store.store() + "\" does not let it in");
+                .flatMap(store -> store.admitted()
+                        ? store.outdated()
+                        : Optional.of("\"" + store.store() + "\" does not let it in"));
+    }
+
+    /** {@return why logins to the shared datastore have to be revoked once nothing uses them} */
+    public Optional<String> toRevoke() {
+        return observed.store()
+                .map(StoreState::formerLogins)
+                .filter(roles -> !roles.isEmpty())
+                .map(roles -> "they were replaced: " + String.join(", ", roles));
     }
 
     /** {@return why it has to be stored that the deletion has begun} */

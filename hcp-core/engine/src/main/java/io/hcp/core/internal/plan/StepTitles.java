@@ -7,6 +7,7 @@ public final class StepTitles {
     public static final String BRING_BACK = "bring back data";
     public static final String CREATE_KEY = "create encryption key";
     public static final String ADMIT = "admit to datastore";
+    public static final String REVOKE_LOGINS = "revoke former logins";
     public static final String RECLAIM_SPACE = "reclaim space";
     public static final String BOOTSTRAP = "bind first roles";
     public static final String AWAIT_READY = "await readiness";

@@ -2,6 +2,8 @@ package io.hcp.core.internal.plan;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.plan.Obstacle;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * How a tenant's part of a datastore that it shares is.
@@ -10,8 +12,26 @@ import io.hcp.api.plan.Obstacle;
  * @param admitted true if the tenant is let in there, and nowhere else
  * @param filled true if anything is stored there
  * @param own true if the datastore was told that the tenant uses it, so that what is stored there is the tenant's
+ * @param outdated why a tenant that is let in has to be admitted again
+ * @param formerLogins the roles that can still log in beside the tenant's present one
  */
-public record StoreState(String store, boolean admitted, boolean filled, boolean own) {
+public record StoreState(
+        String store,
+        boolean admitted,
+        boolean filled,
+        boolean own,
+        Optional<String> outdated,
+        List<String> formerLogins) {
+    /** Copies the list. */
+    public StoreState {
+        formerLogins = List.copyOf(formerLogins);
+    }
+
+    /** Describes a part whose logins are up to date. */
+    public StoreState(String store, boolean admitted, boolean filled, boolean own) {
+        this(store, admitted, filled, own, Optional.empty(), List.of());
+    }
+
     /** {@return what to say if there is something under the id of a tenant that is new} */
     public Obstacle foreign(String tenant) {
         return new Obstacle(
@@ -38,5 +58,11 @@ public record StoreState(String store, boolean admitted, boolean filled, boolean
                 ErrorKind.BLOCKED,
                 "datastore \"%s\" has no data of tenant \"%s\" any more".formatted(store, tenant),
                 "restore the datastore from a backup, or the tenant from a snapshot: an empty part would hide the loss");
+    }
+
+    /** Is part of the digests of plans, so it keeps its text; logins are there as steps. */
+    @Override
+    public String toString() {
+        return "StoreState[store=%s, admitted=%s, filled=%s, own=%s]".formatted(store, admitted, filled, own);
     }
 }

@@ -93,6 +93,11 @@ record OwnPart(DataStores stores, NotedPart part, String tenant, String tenantId
     }
 
     @Override
+    public String revokeFormerLogins() {
+        return ifOwn(part::revokeFormerLogins);
+    }
+
+    @Override
     public String exclude() {
         return ifOwn(part::exclude);
     }

@@ -5,11 +5,15 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.postgresql.PostgresqlAccess;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlPassword;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.snapshot.KeySpace;
 import io.hcp.core.internal.snapshot.TenantKeys;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -28,9 +32,22 @@ record PostgresqlPart(DataStores stores, DataStore store, String tenantId) imple
 
     @Override
     public <T, E extends Exception> T keys(Work<T, E> work) throws E {
+        admitPassword();
         try (PostgresqlClient own = stores.database(store, tenantId)) {
             return work.with(new TenantKeys(own.keys(), space(), own::raise));
         }
+    }
+
+    /** Between the replacement of the signer and the next reconcile, the present password has no role yet. */
+    private void admitPassword() {
+        password().ifPresent(login -> {
+            try (PostgresqlClient server = stores.database(store)) {
+                List<String> logins = server.access(tenantId).logins();
+                if (!logins.isEmpty() && !logins.contains(login.role())) {
+                    server.admit(tenantId, login);
+                }
+            }
+        });
     }
 
     @Override
@@ -42,8 +59,7 @@ record PostgresqlPart(DataStores stores, DataStore store, String tenantId) imple
     public StoreState look() {
         return with(server -> {
             try {
-                PostgresqlClient.Part part = server.look(tenantId);
-                return new StoreState(store.name(), part.admitted(), part.filled(), true);
+                return state(server);
             } catch (HcpException e) {
                 if (e.kind() != ErrorKind.BLOCKED) {
                     throw e;
@@ -54,11 +70,48 @@ record PostgresqlPart(DataStores stores, DataStore store, String tenantId) imple
         });
     }
 
+    private StoreState state(PostgresqlClient server) {
+        PostgresqlAccess access = server.access(tenantId);
+        String role = role();
+        Optional<String> outdated = Optional.empty();
+        if (!access.logins().contains(role)) {
+            outdated = Optional.of("as role " + role);
+        } else if (password()
+                .filter(login -> server.refuses(stores.login(store, tenantId).address(), login))
+                .isPresent()) {
+            outdated = Optional.of("the server has another password for role " + role);
+        } else if (access.outdated()) {
+            outdated = Optional.of("its table was set up by an earlier version");
+        }
+        List<String> former =
+                access.logins().stream().filter(login -> !login.equals(role)).toList();
+        return new StoreState(
+                store.name(), access.part().admitted(), access.part().filled(), true, outdated, former);
+    }
+
+    private Optional<PostgresqlPassword> password() {
+        return StoreServer.hasPasswords(store) ? stores.login(store, tenantId).password() : Optional.empty();
+    }
+
+    /** The role as which the tenant is to log in. */
+    private String role() {
+        return password().map(PostgresqlPassword::role).orElse(tenantId);
+    }
+
     @Override
     public String admit() {
         return with(server -> {
-            server.admit(tenantId);
+            password().ifPresentOrElse(login -> server.admit(tenantId, login), () -> server.admit(tenantId));
             return "role and database " + tenantId;
+        });
+    }
+
+    @Override
+    public String revokeFormerLogins() {
+        return with(server -> {
+            String role = role();
+            server.revokeOthers(tenantId, role);
+            return "only role " + role + " can log in";
         });
     }
 

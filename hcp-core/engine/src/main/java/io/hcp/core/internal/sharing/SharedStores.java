@@ -9,6 +9,7 @@ import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.engine.DataStoreBackend;
 import io.hcp.core.internal.gateway.DataStores;
@@ -19,6 +20,8 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The datastores that tenants of a backend share. The description of one that exists is stored only once it was seen to serve.
@@ -37,6 +40,8 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
     /** Why tenants cannot use an etcd that has used up its quota. */
     public static final String NO_SPACE = "NoSpace";
 
+    private static final Logger LOG = LoggerFactory.getLogger(SharedStores.class);
+
     @Override
     public SharedDataStore apply(DataStore wanted) {
         SpecValidator.check(wanted);
@@ -52,7 +57,29 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
             stores.make(wanted); // what goes with its description comes after it
             new StoreCheck(stores, wanted).require();
         }
+        prepareUpgrade(wanted);
+        conditions(wanted).stream()
+                .filter(condition -> condition.status() == Status.FALSE)
+                .forEach(condition -> LOG.warn("datastore {}: {}", wanted.name(), condition.message()));
         return handle;
+    }
+
+    private void prepareUpgrade(DataStore described) {
+        if (StoreServer.isSql(described)) {
+            try (PostgresqlClient administrator = stores.database(described)) {
+                administrator.prepareUpgrade();
+            }
+        }
+    }
+
+    /**
+     * Looks for what needs attention in a datastore.
+     *
+     * @param described the datastore
+     * @return the conditions beside {@code Ready}
+     */
+    public List<Condition> conditions(DataStore described) {
+        return new StoreCheck(stores, described).conditions(clock.instant());
     }
 
     /**
@@ -81,12 +108,13 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
     }
 
     /**
-     * Notes the owners of the parts that earlier versions made in a datastore.
+     * Notes the owners of the parts that earlier versions made in a datastore, and completes the rights on their roles.
      *
      * @param described the description, which is stored
      * @param noted the ids of the parts that have a note; what is found is added
      */
     public void claim(DataStore described, Set<String> noted) {
+        prepareUpgrade(described);
         users.of(described.name()).stream()
                 .map(TenantRecord::spec)
                 .filter(tenant -> tenant.tenantId().filter(noted::contains).isEmpty())

@@ -8,6 +8,7 @@ import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.datastore.EtcdIsolationCheck;
 import io.hcp.core.internal.datastore.EtcdSpace;
 import io.hcp.core.internal.datastore.StoreServer;
@@ -15,10 +16,13 @@ import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.plan.Obstacles;
 import io.hcp.core.internal.time.Time;
 import java.net.URI;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Connects to a datastore to see whether tenants can share it.
@@ -30,8 +34,10 @@ public record StoreCheck(DataStores stores, DataStore store) {
     /** A name that no tenant is given: whoever has it is let in, and may do nothing. */
     private static final String NOBODY = "hcpprobe";
 
-    /** The earliest version of PostgreSQL that is still maintained. */
+    /** The earliest version of PostgreSQL that has all the SQL that is used. */
     private static final int EARLIEST = 14;
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreCheck.class);
 
     /**
      * Throws unless tenants can share it.
@@ -102,14 +108,38 @@ public record StoreCheck(DataStores stores, DataStore store) {
                         "does not let the administrator create roles and databases",
                         "give that role CREATEROLE and CREATEDB"));
             }
-            if (!server.open().isEmpty()) {
-                obstacles.add(
-                        obstacle(
-                                "lets tenants into databases " + server.open(),
-                                "run REVOKE CONNECT ON DATABASE ... FROM PUBLIC for each of them, and grant it to who needs it"));
-            }
+            DatabaseLogin nobody = stores.login(store, NOBODY);
+            administrator
+                    .tryLogin(nobody.address(), nobody.password())
+                    .map(this::loginRefused)
+                    .ifPresent(obstacles::add);
         }
         Obstacles.requireNone(obstacles);
+    }
+
+    private Obstacle loginRefused(String answer) {
+        return StoreServer.hasPasswords(store)
+                ? obstacle(
+                        "does not authenticate tenants by their passwords: " + answer,
+                        "have pg_hba.conf say hostssl all all all scram-sha-256")
+                : obstacle(
+                        "does not accept the certificates that secret \"%s\" signs: %s"
+                                .formatted(StoreServer.of(store).signer(), answer),
+                        "add the secret's tls.crt to the file that ssl_ca_file names, have pg_hba.conf say hostssl all all all cert, and reload the server");
+    }
+
+    /** {@return what needs attention, or could; a PostgreSQL server that cannot be reached tells nothing, see {@link #ready}} */
+    List<Condition> conditions(Instant now) {
+        List<Condition> conditions = new ArrayList<>(stores.operatorConditions(store));
+        if (StoreServer.isSql(store)) {
+            try (PostgresqlClient administrator = stores.database(store)) {
+                conditions.addAll(
+                        new PostgresqlConditions(store, administrator.server(), administrator.health()).at(now));
+            } catch (HcpException e) {
+                LOG.debug("datastore {} tells no conditions: {}", store.name(), e.getMessage());
+            }
+        }
+        return conditions;
     }
 
     private Obstacle obstacle(String what, String remedy) {

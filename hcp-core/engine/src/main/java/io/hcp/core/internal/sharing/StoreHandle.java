@@ -1,5 +1,6 @@
 package io.hcp.core.internal.sharing;
 
+import io.hcp.api.Condition;
 import io.hcp.api.DataStoreShare;
 import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.DataStoreStatus;
@@ -32,6 +33,11 @@ record StoreHandle(DataStores stores, StoreUsers tenants, DataStore spec, Clock 
         return new DataStoreStatus(
                 new StoreCheck(stores, spec).ready(),
                 users().stream().map(TenantControlPlane::name).toList());
+    }
+
+    @Override
+    public List<Condition> conditions() {
+        return new StoreCheck(stores, spec).conditions(clock.instant());
     }
 
     private List<TenantControlPlane> users() {

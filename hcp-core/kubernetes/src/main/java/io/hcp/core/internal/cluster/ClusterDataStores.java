@@ -1,14 +1,17 @@
 package io.hcp.core.internal.cluster;
 
+import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
+import io.hcp.api.model.CloudNativePg;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
+import io.hcp.core.internal.cluster.database.ArchiveConditions;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
@@ -90,7 +93,10 @@ record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease> lease)
 
     /** Where API servers of a tenant find the datastore that it shares, if it does. */
     Optional<StoreAddress> address(TenantControlPlane tenant) {
-        return tenant.dataStore().name().map(name -> address(StorePart.require(this, name)));
+        return tenant.dataStore()
+                .name()
+                .map(name ->
+                        address(StorePart.require(this, name), tenant.tenantId().orElseThrow()));
     }
 
     /** What signs the certificate by which a tenant logs in to the datastore that it shares, if it does. */
@@ -102,8 +108,13 @@ record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease> lease)
     }
 
     @Override
-    public StoreAddress address(DataStore described) {
-        return access().address(described);
+    public StoreAddress address(DataStore described, String tenantId) {
+        return access().address(described, tenantId);
+    }
+
+    @Override
+    public DatabaseLogin login(DataStore described, String tenantId) {
+        return access().tenantOf(described, tenantId);
     }
 
     @Override
@@ -123,7 +134,7 @@ record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease> lease)
 
     @Override
     public PostgresqlClient database(DataStore described, String tenantId) {
-        return connect(described, access().tenantOf(described, tenantId));
+        return connect(described, login(described, tenantId));
     }
 
     @Override
@@ -131,10 +142,20 @@ record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease> lease)
         return access().connect(address);
     }
 
-    private PostgresqlClient connect(DataStore described, PostgresqlAddress who) {
+    private PostgresqlClient connect(DataStore described, DatabaseLogin who) {
         return described.cloudNativePg().isPresent()
                 ? databases().clusters().connect(who, described.name())
                 : access().connect(who);
+    }
+
+    @Override
+    public List<Condition> operatorConditions(DataStore described) {
+        return described
+                .cloudNativePg()
+                .flatMap(CloudNativePg::backup)
+                .flatMap(any -> cluster.objects().get(Kind.DATABASE_CLUSTER, described.name()))
+                .map(ArchiveConditions::of)
+                .orElse(List.of());
     }
 
     @Override

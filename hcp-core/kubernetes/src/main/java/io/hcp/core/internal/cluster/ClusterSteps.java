@@ -5,6 +5,7 @@ import io.hcp.core.internal.blueprint.BootstrapRoles;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
 import io.hcp.core.internal.cluster.plan.DesiredObjects;
@@ -13,6 +14,7 @@ import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.plan.PlannedWork;
 import io.hcp.core.internal.plan.WorkStep;
+import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
@@ -28,6 +30,8 @@ import java.util.stream.Collectors;
 /** Does the steps of one tenant. Each can be done again after it was interrupted at any point. */
 final class ClusterSteps {
     private static final Duration READY_LIMIT = Duration.ofMinutes(4);
+
+    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(90);
 
     private final TenantCache cache;
     private final UnderCluster cluster;
@@ -68,6 +72,7 @@ final class ClusterSteps {
             case EXPOSE -> new Exposure(cache, cluster, lease, applying, approved).expose();
             case ISSUE -> credentials.issue(step.isPlanned(ClusterTask.SHARE_KEY) ? readingAlone() : approved.record());
             case ADMIT -> cache.stores().holding(lease).tenants().admit(lease, approved.spec());
+            case REVOKE_LOGINS -> revokeLogins();
             case START_DATASTORE -> etcd.start();
             case ROLL_DATASTORE -> etcd.roll();
             case SHARE_KEY -> shareKey();
@@ -121,6 +126,18 @@ final class ClusterSteps {
         String members = restoring().seed(step.objects(), step.desired(), applying);
         etcd.recordClaims();
         return members;
+    }
+
+    /** Replicas that are ending still answer requests. One on a node that is gone never ends, and is not waited for any longer. */
+    private String revokeLogins() {
+        for (ClusterObject pod : cluster.objects().listMetadata(Kind.POD, Members.replicaLabels(cache.names()))) {
+            if (pod.isDeleting()) {
+                boolean unused = cluster.objects().awaitEnd(pod, DRAIN_LIMIT);
+            }
+        }
+        return StorePart.of(cache.stores().holding(lease), approved.spec())
+                .orElseThrow()
+                .revokeFormerLogins();
     }
 
     private String awaitRollout() {

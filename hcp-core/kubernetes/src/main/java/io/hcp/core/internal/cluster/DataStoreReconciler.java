@@ -18,6 +18,7 @@ import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,7 @@ final class DataStoreReconciler implements Watcher, AutoCloseable {
     private final UnderCluster cluster;
     private final SharedStores stores;
     private final ProvisionedDatabases databases;
+    private final ArchiveMonitor archives;
     private final Time time;
     private final Executor workers;
     private final Duration patience;
@@ -77,6 +79,7 @@ final class DataStoreReconciler implements Watcher, AutoCloseable {
         this.cluster = cluster;
         this.stores = stores;
         this.databases = new ClusterDataStores(cluster, time).databases();
+        this.archives = new ArchiveMonitor(cluster, time, workers);
         this.time = time;
         this.workers = workers;
         this.patience = patience;
@@ -107,6 +110,7 @@ final class DataStoreReconciler implements Watcher, AutoCloseable {
         cluster.later(LOOK, this::look); // first, so that nothing that goes wrong below is the end of it
         Instant now = time.instant();
         known.values().stream().filter(store -> isDue(store, now)).forEach(this::take);
+        archives.check(known.values());
     }
 
     private boolean isDue(ClusterObject store, Instant now) {
@@ -187,13 +191,13 @@ final class DataStoreReconciler implements Watcher, AutoCloseable {
         try {
             described = new StoreObject(store).description();
         } catch (HcpException e) {
-            tell(store, lease -> SharedStores.unusable(e));
+            tell(store, List.of(), lease -> SharedStores.unusable(e));
             return;
         }
         if (described.cloudNativePg().isPresent()
                 && !store.isDeleting()
                 && StatusConditions.told(store, Condition.READY).isEmpty()) {
-            tell(store, lease -> PROVISIONING);
+            tell(store, List.of(), lease -> PROVISIONING);
         }
         if (store.isDeleting()) {
             hold(store, lease -> {
@@ -207,9 +211,12 @@ final class DataStoreReconciler implements Watcher, AutoCloseable {
         if (ready.status() == Status.TRUE) {
             stores.claim(described, noted.computeIfAbsent(store.name(), any -> ConcurrentHashMap.newKeySet()));
         }
-        tell(store, lease -> {
+        tell(store, stores.conditions(described), lease -> {
             if (described.cloudNativePg().isPresent()) {
                 databases.detach(lease, described);
+                if (ready.status() == Status.TRUE) {
+                    databases.ensureBaseBackup(lease, described);
+                }
                 // Nobody recovers anything now: what is left of that was interrupted.
                 cluster.objects()
                         .deleteAll(lease, Kind.DATABASE_CLUSTER, Map.of(DatabaseObjects.PAST_OF, store.name()));
@@ -217,18 +224,18 @@ final class DataStoreReconciler implements Watcher, AutoCloseable {
             return ready;
         });
         if (ready.reason().equals(SharedStores.NO_SPACE)) {
-            tell(store, lease -> stores.relieve(described, ready, time));
+            tell(store, List.of(), lease -> stores.relieve(described, ready, time));
         }
     }
 
     /** Tells what comes of something that only one process does at a time. */
-    private void tell(ClusterObject store, Function<Lease, Condition> ready) {
+    private void tell(ClusterObject store, List<Condition> others, Function<Lease, Condition> ready) {
         hold(store, lease -> {
             Condition found = ready.apply(lease);
             cluster.objects()
                     .get(Kind.DATA_STORE, store.name())
                     .filter(now -> now.uid().equals(store.uid()) && generation(now) == generation(store))
-                    .ifPresent(now -> cluster.objects().replaceStatus(lease, with(now, found)));
+                    .ifPresent(now -> cluster.objects().replaceStatus(lease, with(now, found, others)));
         });
     }
 
@@ -243,12 +250,12 @@ final class DataStoreReconciler implements Watcher, AutoCloseable {
         }
     }
 
-    private ClusterObject with(ClusterObject store, Condition ready) {
+    private ClusterObject with(ClusterObject store, Condition ready, List<Condition> others) {
         Instant now = time.instant();
         return store.with(
                 Map.of(
                         "conditions",
-                        new StatusConditions(store, generation(store), now).withReady(ready),
+                        new StatusConditions(store, generation(store), now).ofDataStore(ready, others),
                         GENERATION,
                         generation(store),
                         TENANTS,

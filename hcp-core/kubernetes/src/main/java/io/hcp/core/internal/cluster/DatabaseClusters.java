@@ -3,8 +3,9 @@ package io.hcp.core.internal.cluster;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DataStore;
-import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
+import io.hcp.core.internal.cluster.database.ArchiveHistory;
 import io.hcp.core.internal.cluster.database.DatabaseObjects;
 import io.hcp.core.internal.cluster.database.MissingPrimary;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -17,6 +18,7 @@ import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,8 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
     private static final Duration POLL = Duration.ofSeconds(1);
     private static final Duration ARCHIVED = Duration.ofMinutes(3);
     private static final String HEALTHY = "Cluster in healthy state";
+    private static final String UNRECOVERABLE = "Cluster is unrecoverable and needs manual intervention";
+    private static final String SIDECAR = "plugin-barman-cloud";
     private static final int PORT = 5432;
 
     /** What to do with a cluster that is as another one was. */
@@ -42,11 +46,53 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
     /** Makes it, or what is missing of it, and waits until all servers are there and changes come to the archive. */
     void make(Lease lease, DataStore described, DatabaseObjects objects) {
         new DatabaseImage(cluster, time, lease).pull(objects);
-        new DatabaseLifecycle(cluster, time).apply(lease, objects);
-        awaitHealth(objects.store(), LIMIT);
-        if (objects.wanted().backup().isPresent()) {
+        DatabaseObjects next = beforeUpgrade(described, objects);
+        new DatabaseLifecycle(cluster, time).apply(lease, next);
+        awaitHealth(next.store(), LIMIT);
+        if (next.wanted().backup().isPresent()) {
             awaitArchive(described);
+            new MajorUpgrade(cluster).ensureBaseBackup(lease, next);
         }
+    }
+
+    /** Completes and ends the archive if the major version changes. After a failed upgrade no server runs, and the way back is not delayed. */
+    private DatabaseObjects beforeUpgrade(DataStore described, DatabaseObjects objects) {
+        Optional<ClusterObject> live = cluster.objects().get(Kind.DATABASE_CLUSTER, objects.store());
+        Optional<String> image = live.flatMap(found -> found.text("spec", "imageName"));
+        Optional<Integer> from = image.flatMap(ArchiveHistory::major);
+        Optional<Integer> to = objects.wanted().imageName().flatMap(ArchiveHistory::major);
+        if (from.isEmpty() || to.isEmpty() || from.equals(to)) {
+            return objects;
+        }
+        Instant until = cluster.serverTime(time.instant());
+        if (to.get() > from.get() && MajorUpgrade.hasDataOfImage(live.orElseThrow())) {
+            try (PostgresqlClient present = connect(access.administratorOf(described), described.name())) {
+                present.prepareUpgrade();
+            }
+            if (objects.wanted().backup().isPresent() && isArchived(live.get())) {
+                awaitArchive(described);
+            }
+        }
+        return objects.with(objects.archives().ending(image.orElseThrow(), until));
+    }
+
+    private static boolean isArchived(ClusterObject found) {
+        return !found.object("spec", "backup").isEmpty()
+                || !found.objects("spec", "plugins").isEmpty();
+    }
+
+    /** The phase is still that of before for a moment after a change. */
+    private boolean isRolledOut(ClusterObject found) {
+        boolean needsSidecar = found.objects("spec", "plugins").stream()
+                .anyMatch(plugin -> Boolean.TRUE.equals(plugin.get("isWALArchiver")));
+        return MajorUpgrade.hasDataOfImage(found)
+                && (!needsSidecar
+                        || cluster
+                                .objects()
+                                .list(Kind.POD, Map.of("cnpg.io/cluster", found.name(), "cnpg.io/podRole", "instance"))
+                                .stream()
+                                .allMatch(pod -> pod.objects("spec", "initContainers").stream()
+                                        .anyMatch(container -> SIDECAR.equals(container.get("name")))));
     }
 
     private void awaitHealth(String name, Duration limit) {
@@ -61,11 +107,20 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
             String state = "%s, %d of %d servers ready"
                     .formatted(phase, found.number("status", "readyInstances"), found.number("spec", "instances"));
             if (phase.equals(HEALTHY)
-                    && found.number("status", "readyInstances") == found.number("spec", "instances")) {
+                    && found.number("status", "readyInstances") == found.number("spec", "instances")
+                    && isRolledOut(found)) {
                 return;
             }
+            if (phase.equals(UNRECOVERABLE)) {
+                throw unrecoverable(found);
+            }
+            new MajorUpgrade(cluster).requireAlive(found);
             if (!state.equals(told)) {
-                LOG.info("PostgreSQL cluster {}: {}", name, state);
+                LOG.info(
+                        "PostgreSQL cluster {}: {}. {}",
+                        name,
+                        state,
+                        found.text("status", "phaseReason").orElse(""));
                 told = state;
             }
             if (time.nanoTime() >= deadline) {
@@ -77,7 +132,7 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
                                         state,
                                         found.text("status", "phaseReason").orElse("no reason told")),
                         "see that CloudNativePG runs and what kubectl describe cluster " + name + " tells"
-                                + (found.object("spec", "resources").isEmpty()
+                                + (found.object("spec", "resources", "limits").isEmpty()
                                         ? ", and set cloudNativePg.resources if the namespace has a quota on limits"
                                         : "")
                                 + "; then make the same call again");
@@ -86,8 +141,20 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
         }
     }
 
+    private static HcpException unrecoverable(ClusterObject found) {
+        return new HcpException(
+                ErrorKind.BLOCKED,
+                "CloudNativePG has given up cluster %s: %s"
+                        .formatted(
+                                found.name(),
+                                found.text("status", "phaseReason").orElse("no reason told")),
+                found.label(DatabaseObjects.PAST_OF).isPresent()
+                        ? "name a moment after the first base backup and within the retention time, and see that the object store can be read"
+                        : "see what kubectl describe cluster " + found.name() + " tells");
+    }
+
     /** Services may not be reached from here; ports of pods always are. */
-    PostgresqlClient connect(PostgresqlAddress who, String name) {
+    PostgresqlClient connect(DatabaseLogin who, String name) {
         Map<String, String> labels = Map.of("cnpg.io/cluster", name, "cnpg.io/instanceRole", "primary");
         String primary = cluster.objects().list(Kind.POD, labels).stream()
                 .findFirst()
@@ -111,10 +178,13 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
             DataStore described,
             DatabaseObjects objects,
             Instant moment,
-            Supplier<PostgresqlAddress> who,
+            Supplier<DatabaseLogin> who,
             Work<T, E> work)
             throws E {
-        awaitArchive(described);
+        requireRecoverable(objects, moment);
+        if (objects.archives().at(moment) == objects.archives().present()) {
+            awaitArchive(described);
+        }
         Map<String, String> mark = Map.of(DatabaseObjects.PAST_OF, objects.store());
         cluster.objects().deleteAll(lease, Kind.DATABASE_CLUSTER, mark);
         String name = objects.store() + "-" + Long.toString(time.instant().getEpochSecond(), Character.MAX_RADIX);
@@ -127,6 +197,29 @@ record DatabaseClusters(UnderCluster cluster, Time time, StoreAccess access) {
         } finally {
             cluster.objects().deleteAll(lease, Kind.DATABASE_CLUSTER, mark);
         }
+    }
+
+    /** Where the first base backup is not known, the recovery itself finds out. */
+    private void requireRecoverable(DatabaseObjects objects, Instant moment) {
+        int archive = objects.archives().at(moment);
+        Optional<Instant> first = objects.wanted().backup().orElseThrow().plugin()
+                ? cluster.objects()
+                        .get(Kind.OBJECT_STORE, objects.store())
+                        .flatMap(found -> found.instant(
+                                "status",
+                                "serverRecoveryWindow",
+                                objects.serverName(archive),
+                                "firstRecoverabilityPoint"))
+                : cluster.objects()
+                        .get(Kind.DATABASE_CLUSTER, objects.store())
+                        .filter(found -> archive == objects.archives().present())
+                        .flatMap(found -> found.instant("status", "firstRecoverabilityPoint"));
+        first.filter(moment::isBefore).ifPresent(earliest -> {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the archive of datastore \"%s\" has no base backup before %s".formatted(objects.store(), moment),
+                    "name a moment after " + earliest);
+        });
     }
 
     private void awaitArchive(DataStore described) {

@@ -3,6 +3,8 @@ package io.hcp.core.internal.cluster;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.CloudNativePg;
+import io.hcp.core.internal.cluster.database.ArchiveHistory;
+import io.hcp.core.internal.cluster.database.DatabaseDefaults;
 import io.hcp.core.internal.cluster.database.DatabaseObjects;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -30,9 +32,8 @@ record DatabaseLifecycle(UnderCluster cluster, Time time) {
      * @throws HcpException with kind {@code BLOCKED} if there is one of its name that is somebody else's
      */
     DatabaseObjects objects(ClusterObject store, CloudNativePg wanted) {
-        String uid = cluster.objects()
-                .get(Kind.DATABASE_CLUSTER, store.name())
-                .map(found -> madeFor(found).orElseThrow(() -> {
+        Optional<ClusterObject> live = cluster.objects().get(Kind.DATABASE_CLUSTER, store.name());
+        String uid = live.map(found -> madeFor(found).orElseThrow(() -> {
                     return new HcpException(
                             ErrorKind.BLOCKED,
                             found + " exists and is not of this datastore",
@@ -40,7 +41,8 @@ record DatabaseLifecycle(UnderCluster cluster, Time time) {
                                     + " spec.postgresql.server");
                 }))
                 .orElseGet(() -> store.uid().orElseThrow());
-        return new DatabaseObjects(store.namespace(), store.name(), uid, wanted);
+        return new DatabaseObjects(
+                store.namespace(), store.name(), uid, DatabaseDefaults.complete(wanted, live), ArchiveHistory.of(live));
     }
 
     private static Optional<String> madeFor(ClusterObject found) {
@@ -66,10 +68,30 @@ record DatabaseLifecycle(UnderCluster cluster, Time time) {
                                     .with(null, OWNERS)
                                     .with(objects.storeUid(), "metadata", "labels", DatabaseObjects.STORE_UID));
         }
+        // Without the plugin this fails, before a cluster that runs gives up the archive that works.
+        cluster.objects()
+                .get(Kind.DATABASE_CLUSTER, objects.store())
+                .ifPresent(live -> applyObjectStore(lease, objects, live));
         ClusterObject stored = apply(lease, objects.cluster());
+        applyObjectStore(lease, objects, stored);
         objects.schedule(stored).ifPresent(schedule -> {
             ClusterObject unused = apply(lease, schedule);
         });
+    }
+
+    private void applyObjectStore(Lease lease, DatabaseObjects objects, ClusterObject owner) {
+        try {
+            Optional<ClusterObject> unused = objects.objectStore(owner).map(wanted -> apply(lease, wanted));
+        } catch (HcpException e) {
+            if (e.retryable()) {
+                throw e;
+            }
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the Barman Cloud plugin cannot be configured: " + e.getMessage(),
+                    "install the plugin and the roles of this version, or unset spec.cloudNativePg.backup.plugin",
+                    e);
+        }
     }
 
     private static boolean isIndependent(ClusterObject made) {

@@ -1,7 +1,11 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.postgresql.PostgresqlAccess;
+import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlHealth;
+import io.hcp.api.postgresql.PostgresqlPassword;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,6 +25,41 @@ record DatabaseThroughPod(PostgresqlClient client, Pods.PodPort way) implements 
     @Override
     public void admit(String tenantId) {
         client.admit(tenantId);
+    }
+
+    @Override
+    public void admit(String tenantId, PostgresqlPassword login) {
+        client.admit(tenantId, login);
+    }
+
+    @Override
+    public PostgresqlAccess access(String tenantId) {
+        return client.access(tenantId);
+    }
+
+    @Override
+    public void revokeOthers(String tenantId, String kept) {
+        client.revokeOthers(tenantId, kept);
+    }
+
+    @Override
+    public Optional<String> tryLogin(PostgresqlAddress address, Optional<PostgresqlPassword> password) {
+        return client.tryLogin(address, password);
+    }
+
+    @Override
+    public boolean refuses(PostgresqlAddress address, PostgresqlPassword password) {
+        return client.refuses(address, password);
+    }
+
+    @Override
+    public Optional<PostgresqlHealth> health() {
+        return client.health();
+    }
+
+    @Override
+    public void prepareUpgrade() {
+        client.prepareUpgrade();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.time.Time;
 import io.hcp.pki.Authority;
 import io.hcp.pki.ProvidedAuthority;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.EnumMap;
@@ -77,11 +78,18 @@ record ProvidedSecrets(UnderCluster cluster, Time time) implements StoreAccess.S
                         "create it, or name another one"));
         requireUsers(secret);
         return entry -> secret.text("data", entry)
-                .map(encoded -> new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.ISO_8859_1))
+                .map(encoded -> new String(Base64.getMimeDecoder().decode(encoded), charset(entry)))
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.IO,
                         "Secret %s in %s has no %s".formatted(name, cluster.name(), entry),
                         "add it, or name another Secret"));
+    }
+
+    /** PEM files may have comments in any encoding. */
+    private static Charset charset(String entry) {
+        return entry.equals("username") || entry.equals("password")
+                ? StandardCharsets.UTF_8
+                : StandardCharsets.ISO_8859_1;
     }
 
     /** Whoever may describe a tenant would else become the administrator of another one, by naming its authority. */

@@ -80,6 +80,15 @@ record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time tim
                 });
     }
 
+    /** Makes up for a base backup that {@link #make} did not get to, since standbys took long or its process ended. */
+    void ensureBaseBackup(Lease lease, DataStore described) {
+        described
+                .cloudNativePg()
+                .filter(wanted -> wanted.backup().isPresent())
+                .ifPresent(wanted -> new MajorUpgrade(cluster)
+                        .ensureBaseBackup(lease, render(described, wanted.withImageName(Optional.empty()))));
+    }
+
     /** Works with a tenant's database as it was at a moment, in a PostgreSQL cluster that is made for this. */
     <T, E extends Exception> T past(
             DataStore described, Instant moment, String tenantId, DatabaseClusters.Work<T, E> work) throws E {

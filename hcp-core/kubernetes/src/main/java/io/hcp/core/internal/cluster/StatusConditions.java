@@ -114,6 +114,16 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
         return all;
     }
 
+    /** Returns {@link #withReady}, and these other conditions in place of all that are stored. */
+    List<Object> ofDataStore(Condition ready, List<Condition> others) {
+        List<Object> all = withReady(ready);
+        all.removeIf(known -> known instanceof Map<?, ?> map
+                && !Condition.READY.equals(map.get("type"))
+                && !RECONCILING.equals(map.get("type")));
+        others.forEach(other -> all.add(condition(other)));
+        return all;
+    }
+
     /** Whether the stored condition of the same type says the same. */
     boolean says(Condition condition) {
         return stored(condition.type())

@@ -39,7 +39,13 @@ record StoreTenants(ClusterDataStores stores, StoreObjects objects, ProvisionedD
             }
             new StoreCheck(stores, part.store()).require();
             // Who is let in by a name that is not known here is about to store something.
-            return new StoreState(state.store(), false, state.filled() || (state.admitted() && !kept), kept);
+            return new StoreState(
+                    state.store(),
+                    false,
+                    state.filled() || (state.admitted() && !kept),
+                    kept,
+                    state.outdated(),
+                    state.formerLogins());
         });
     }
 

@@ -102,7 +102,7 @@ record Recipe(Family family, String version) {
             case KUBE_ROUTER -> "github.com/cloudnativelabs/kube-router/v2/cmd/kube-router";
             case CLOUDNATIVE_PG -> CLOUDNATIVE_PG + "/cmd/" + builtName(program);
             case BARMAN_CLOUD -> "github.com/cloudnative-pg/plugin-barman-cloud/cmd/" + builtName(program);
- case VERSITYGW -> "github.com/versity/versitygw/cmd/versitygw";
+            case VERSITYGW -> "github.com/versity/versitygw/cmd/versitygw";
         };
     }
 

@@ -7,6 +7,7 @@ import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.datastore.StoreAccess;
@@ -126,8 +127,13 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock) i
     }
 
     @Override
-    public StoreAddress address(DataStore described) {
-        return access().address(described);
+    public StoreAddress address(DataStore described, String tenantId) {
+        return access().address(described, tenantId);
+    }
+
+    @Override
+    public DatabaseLogin login(DataStore described, String tenantId) {
+        return access().tenantOf(described, tenantId);
     }
 
     @Override
@@ -147,7 +153,7 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock) i
 
     @Override
     public PostgresqlClient database(DataStore described, String tenantId) {
-        return access().connect(access().tenantOf(described, tenantId));
+        return access().connect(login(described, tenantId));
     }
 
     @Override

@@ -36,7 +36,9 @@ record MachineBlueprint(TenantLayout layout, DataStores stores) {
         return tenant.spec()
                 .dataStore()
                 .name()
-                .map(name -> alone.sharing(stores.address(StorePart.require(stores, name))))
+                .map(name -> alone.sharing(stores.address(
+                        StorePart.require(stores, name),
+                        tenant.spec().tenantId().orElseThrow())))
                 .orElse(alone);
     }
 

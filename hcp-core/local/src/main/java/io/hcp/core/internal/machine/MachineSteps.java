@@ -69,6 +69,7 @@ final class MachineSteps {
             case RESTORE -> restore(planned);
             case CREATE_KEY -> createKey();
             case ADMIT -> part(wanted).admit();
+            case REVOKE_LOGINS -> part(wanted).revokeFormerLogins();
             case STOP -> stop(component(work));
             case START -> start(component(work), planned);
             case BOOTSTRAP -> bootstrap();

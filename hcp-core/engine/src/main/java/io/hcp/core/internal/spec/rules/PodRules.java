@@ -39,7 +39,7 @@ public final class PodRules {
         pods("spec.dataStore.etcd.pods", tenant.dataStore().etcd().pods(), problems);
     }
 
-    private static void pods(String path, PodProfile pods, Problems problems) {
+    static void pods(String path, PodProfile pods, Problems problems) {
         labels(path + ".nodeSelector", pods.nodeSelector(), false, problems);
         labels(path + ".labels", pods.labels(), true, problems);
         annotations(path + ".annotations", pods.annotations(), problems);

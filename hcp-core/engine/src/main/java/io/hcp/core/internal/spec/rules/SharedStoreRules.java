@@ -1,7 +1,9 @@
 package io.hcp.core.internal.spec.rules;
 
 import io.hcp.api.model.CloudNativePg;
+import io.hcp.api.model.ContinuousBackup;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.PodProfile;
 import io.hcp.api.model.SharedEtcd;
 import io.hcp.core.internal.spec.form.Problems;
 import java.util.List;
@@ -17,6 +19,7 @@ public final class SharedStoreRules {
     private static final Pattern SERVER = Pattern.compile("(?:\\[[0-9a-fA-F:]+]|[-a-zA-Z0-9.]+):[0-9]{1,5}");
 
     private static final Pattern BUCKET = Pattern.compile("s3://[-a-zA-Z0-9._]+(?:/[-a-zA-Z0-9._]+)*");
+    private static final int MAX_IDENTIFIER = 63;
     private static final int MOST_INSTANCES = 9;
     private static final long LEAST_STORAGE = 1L << 30;
     private static final int MOST_DAYS = 3_650;
@@ -45,6 +48,13 @@ public final class SharedStoreRules {
                     "describe either an etcd, or a PostgreSQL server, or a PostgreSQL cluster to make");
         }
         store.cloudNativePg().ifPresent(cluster -> check(cluster, problems));
+        if (store.cloudNativePg().isPresent() && store.name().matches("[0-9].*")) {
+            problems.add(
+                    "DataStoreNameInvalid",
+                    "metadata.name",
+                    store.name(),
+                    "begin it with a letter: CloudNativePG names Services after it");
+        }
         store.etcd().ifPresent(etcd -> check(etcd, problems));
         store.postgresql().ifPresent(server -> {
             if (!SERVER.matcher(server.server()).matches()) {
@@ -56,6 +66,14 @@ public final class SharedStoreRules {
             }
             secret("postgresql.administrator", server.administrator(), problems);
             secret("postgresql.signer", server.signer(), problems);
+            server.serverCa().ifPresent(name -> secret("postgresql.serverCa", name, problems));
+            server.database()
+                    .filter(name -> name.isEmpty() || name.length() > MAX_IDENTIFIER)
+                    .ifPresent(name -> problems.add(
+                            "DatabaseInvalid",
+                            "spec.postgresql.database",
+                            name,
+                            "name a database of the server, or leave it out for postgres"));
         });
     }
 
@@ -74,7 +92,19 @@ public final class SharedStoreRules {
                     cluster.storageSize(),
                     "give each server 1Gi or more");
         }
+        cluster.walStorageSize()
+                .filter(size -> size.bytes() < LEAST_STORAGE)
+                .ifPresent(size -> problems.add(
+                        "StorageTooSmall", "spec.cloudNativePg.walStorage.size", size, "give each server 1Gi or more"));
         ResourceRules.resources("spec.cloudNativePg", cluster.resources(), problems);
+        PodRules.pods(
+                "spec.cloudNativePg",
+                PodProfile.builder()
+                        .nodeSelector(cluster.nodeSelector())
+                        .tolerations(cluster.tolerations())
+                        .priorityClassName(cluster.priorityClassName())
+                        .build(),
+                problems);
         cluster.backup().ifPresent(backup -> {
             if (!BUCKET.matcher(backup.destinationPath()).matches()) {
                 problems.add(
@@ -83,7 +113,8 @@ public final class SharedStoreRules {
                         backup.destinationPath(),
                         "write a bucket of an S3 object store and a path, for example s3://backups/tenants");
             }
-            secret("cloudNativePg.backup.credentials", backup.secretName(), problems);
+            credentials(backup, problems);
+            backup.endpointCa().ifPresent(name -> secret("cloudNativePg.backup.endpointCa", name, problems));
             if (backup.retentionDays() < 1 || backup.retentionDays() > MOST_DAYS) {
                 problems.add(
                         "RetentionOutOfRange",
@@ -92,6 +123,25 @@ public final class SharedStoreRules {
                         "use 1 to " + MOST_DAYS);
             }
         });
+    }
+
+    private static void credentials(ContinuousBackup backup, Problems problems) {
+        String path = "spec.cloudNativePg.backup.credentials";
+        if (backup.inheritFromIamRole() != backup.secretName().isEmpty()) {
+            problems.add(
+                    "CredentialsAmbiguous",
+                    path + ".secretName",
+                    backup.secretName(),
+                    "either name a Secret, or set inheritFromIamRole");
+        } else if (!backup.inheritFromIamRole()) {
+            secret("cloudNativePg.backup.credentials", backup.secretName(), problems);
+            backup.roleArn()
+                    .ifPresent(arn -> problems.add(
+                            "CredentialsAmbiguous",
+                            path + ".roleArn",
+                            arn,
+                            "leave it out, or set inheritFromIamRole instead of secretName"));
+        }
     }
 
     private static void check(SharedEtcd etcd, Problems problems) {

@@ -2,7 +2,8 @@ package io.hcp.core.internal.cluster.database;
 
 import io.hcp.api.model.CloudNativePg;
 import io.hcp.api.model.ComputeResources;
-import io.hcp.api.model.ContinuousBackup;
+import io.hcp.api.model.Quantity;
+import io.hcp.api.model.Toleration;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
@@ -29,25 +30,30 @@ import java.util.TreeMap;
  * @param storeUid the uid of the DataStore object for which the cluster was made, which may be gone
  * @param wanted its description
  * @see <a href="https://cloudnative-pg.io/documentation/1.30/cloudnative-pg.v1/">the fields</a>
+ * @param archives its former archives
  */
-public record DatabaseObjects(String namespace, String store, String storeUid, CloudNativePg wanted) {
+public record DatabaseObjects(
+        String namespace, String store, String storeUid, CloudNativePg wanted, ArchiveHistory archives) {
     /** On everything that is made for a datastore: the uid of its object at that time. */
     public static final String STORE_UID = "hcp.io/datastore-uid";
 
     /** On clusters that were made to look at the past: of which datastore. */
     public static final String PAST_OF = "hcp.io/past-of";
 
+    /** A server that shuts down refuses new connections and waits for the others, by default for three minutes. kine never closes its own. */
+    private static final int SMART_SHUTDOWN_SECONDS = 10;
+
     private static final Duration AUTHORITY_LASTS = Duration.ofDays(3_650);
 
     /** Nobody has a password; everybody shows a certificate whose common name is the role. */
     private static final List<String> LOGINS = List.of("hostssl all all all cert", "hostnossl all all all reject");
 
-    /** Said once by the superuser. Who rewinds a former primary has to be let in as before. */
+    /** Said once by the superuser. Who rewinds a former primary has to be let in as before, and so has the exporter. */
     private static final List<String> FIRST = List.of(
             "ALTER ROLE hcp CREATEROLE CREATEDB",
             "CREATE ROLE streaming_replica LOGIN REPLICATION",
             "REVOKE CONNECT ON DATABASE postgres, template1 FROM PUBLIC",
-            "GRANT CONNECT ON DATABASE postgres TO hcp, streaming_replica",
+            "GRANT CONNECT ON DATABASE postgres TO hcp, streaming_replica, pg_monitor",
             "GRANT EXECUTE ON FUNCTION pg_switch_wal() TO hcp");
 
     /** {@return the name of the Secret with the authority of servers and clients} */
@@ -97,18 +103,73 @@ public record DatabaseObjects(String namespace, String store, String storeUid, C
                                 "postInitSQL",
                                 FIRST,
                                 "postInitApplicationSQL",
-                                List.of("REVOKE CONNECT ON DATABASE hcp FROM PUBLIC"))));
-        wanted.backup()
-                .ifPresent(backup -> spec.put(
-                        "backup",
-                        Map.of("barmanObjectStore", archive(backup), "retentionPolicy", backup.retentionDays() + "d")));
-        return object(Kind.DATABASE_CLUSTER, store).with(spec, "spec");
+                                List.of(
+                                        "REVOKE CONNECT ON DATABASE hcp FROM PUBLIC",
+                                        "GRANT CONNECT ON DATABASE hcp TO pg_monitor"))));
+        archive().ifPresent(archive -> spec.putAll(archive.writing(serverName(archives.present()))));
+        ClusterObject cluster = object(Kind.DATABASE_CLUSTER, store).with(spec, "spec");
+        return archives.former().isEmpty()
+                ? cluster
+                : cluster.with(archives.text(), "metadata", "annotations", ArchiveHistory.ANNOTATION);
+    }
+
+    /** {@return the same objects with other former archives} */
+    public DatabaseObjects with(ArchiveHistory history) {
+        return new DatabaseObjects(namespace, store, storeUid, wanted, history);
+    }
+
+    private Optional<ArchiveSettings> archive() {
+        return wanted.backup().map(backup -> new ArchiveSettings(store, backup));
+    }
+
+    /** {@return the folder of an archive in the bucket; that of another cluster or major version is never written to} */
+    public String serverName(int archive) {
+        String first = store + "-" + storeUid;
+        return archive == 0
+                ? first
+                : first + "-" + archive + "-pg"
+                        + image(archive).flatMap(ArchiveHistory::major).orElse(0);
+    }
+
+    private Optional<String> image(int archive) {
+        return archives.image(archive).or(wanted::imageName);
+    }
+
+    private Map<String, Object> volume(Quantity size) {
+        Map<String, Object> volume = new LinkedHashMap<>(Map.of("size", size.toString()));
+        wanted.storageClassName().ifPresent(name -> volume.put("storageClass", name));
+        return volume;
+    }
+
+    private Map<String, Object> affinity() {
+        Map<String, Object> affinity = new LinkedHashMap<>();
+        if (wanted.separateNodes()) {
+            affinity.put("podAntiAffinityType", "required");
+        }
+        if (!wanted.nodeSelector().isEmpty()) {
+            affinity.put("nodeSelector", wanted.nodeSelector());
+        }
+        if (!wanted.tolerations().isEmpty()) {
+            affinity.put(
+                    "tolerations",
+                    wanted.tolerations().stream()
+                            .map(DatabaseObjects::toleration)
+                            .toList());
+        }
+        return affinity;
+    }
+
+    private static Map<String, Object> toleration(Toleration wanted) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        wanted.key().ifPresent(key -> fields.put("key", key));
+        wanted.operator().ifPresent(operator -> fields.put("operator", operator.toString()));
+        wanted.value().ifPresent(value -> fields.put("value", value));
+        wanted.effect().ifPresent(effect -> fields.put("effect", effect.toString()));
+        wanted.tolerationSeconds().ifPresent(time -> fields.put("tolerationSeconds", time.toSeconds()));
+        return fields;
     }
 
     private Map<String, Object> common(int instances) {
-        Map<String, Object> storage = new LinkedHashMap<>();
-        storage.put("size", wanted.storageSize().toString());
-        wanted.storageClassName().ifPresent(name -> storage.put("storageClass", name));
         Map<String, Object> postgresql = new LinkedHashMap<>();
         SortedMap<String, String> parameters =
                 new TreeMap<>(Map.of("max_connections", "1000", "archive_timeout", "60s"));
@@ -123,13 +184,16 @@ public record DatabaseObjects(String namespace, String store, String storeUid, C
         Map<String, Object> spec = new LinkedHashMap<>();
         spec.put("instances", instances);
         wanted.imageName().ifPresent(image -> spec.put("imageName", image));
-        Map<String, Object> resources = resources();
-        if (!resources.isEmpty()) {
-            spec.put("resources", resources);
-        }
+        spec.put("resources", resources());
+        spec.put("affinity", affinity());
+        spec.values().removeIf(Map.of()::equals);
+        wanted.priorityClassName().ifPresent(name -> spec.put("priorityClassName", name));
+        archive().ifPresent(archive -> spec.putAll(archive.access()));
         spec.put("enableSuperuserAccess", false);
+        spec.put("smartShutdownTimeout", SMART_SHUTDOWN_SECONDS);
         spec.put("certificates", Map.of("serverCASecret", authorityName(), "clientCASecret", authorityName()));
-        spec.put("storage", storage);
+        spec.put("storage", volume(wanted.storageSize()));
+        wanted.walStorageSize().ifPresent(size -> spec.put("walStorage", volume(size)));
         spec.put("postgresql", postgresql);
         return spec;
     }
@@ -150,22 +214,6 @@ public record DatabaseObjects(String namespace, String store, String storeUid, C
         return amounts;
     }
 
-    private Map<String, Object> archive(ContinuousBackup backup) {
-        Map<String, Object> archive = new LinkedHashMap<>();
-        archive.put("destinationPath", backup.destinationPath());
-        archive.put("serverName", store + "-" + storeUid); // another one's is never written to
-        backup.endpointUrl().ifPresent(url -> archive.put("endpointURL", url));
-        archive.put(
-                "s3Credentials",
-                Map.of(
-                        "accessKeyId",
-                        Map.of("name", backup.secretName(), "key", "ACCESS_KEY_ID"),
-                        "secretAccessKey",
-                        Map.of("name", backup.secretName(), "key", "ACCESS_SECRET_KEY")));
-        archive.put("wal", Map.of("compression", "gzip"));
-        return archive;
-    }
-
     /**
      * Says when the whole cluster is copied: now, and every night.
      *
@@ -173,31 +221,41 @@ public record DatabaseObjects(String namespace, String store, String storeUid, C
      * @return the schedule to apply; empty without a backup
      */
     public Optional<ClusterObject> schedule(ClusterObject cluster) {
-        return wanted.backup()
-                .map(backup -> object(Kind.BACKUP_SCHEDULE, store)
-                        .with(
-                                Map.of(
-                                        "schedule",
-                                        "0 0 2 * * *", // with seconds
-                                        "immediate",
-                                        true,
-                                        "backupOwnerReference",
-                                        "none", // a copy can be found after its cluster is gone
-                                        "cluster",
-                                        Map.of("name", store)),
-                                "spec")
-                        .with(
-                                List.of(Map.of(
-                                        "apiVersion",
-                                        cluster.kind().apiVersion(),
-                                        "kind",
-                                        cluster.kind().name(),
-                                        "name",
-                                        cluster.name(),
-                                        "uid",
-                                        cluster.uid().orElseThrow())),
-                                "metadata",
-                                "ownerReferences"));
+        return archive()
+                .map(archive -> ownedBy(cluster, Kind.BACKUP_SCHEDULE)
+                        .with(archive.baseBackup(), "spec")
+                        .with("0 0 2 * * *", "spec", "schedule") // with seconds
+                        .with(true, "spec", "immediate")
+                        .with("none", "spec", "backupOwnerReference")); // a copy can be found after its cluster is gone
+    }
+
+    /** {@return the first base backup of an archive that a major upgrade has begun} */
+    public Optional<ClusterObject> baseBackup() {
+        return archive()
+                .filter(any -> archives.present() > 0)
+                .map(archive ->
+                        object(Kind.BASE_BACKUP, serverName(archives.present())).with(archive.baseBackup(), "spec"));
+    }
+
+    /** {@return what tells the plugin where the archive of a stored cluster is} */
+    public Optional<ClusterObject> objectStore(ClusterObject cluster) {
+        return archive()
+                .filter(archive -> archive.backup().plugin())
+                .map(archive -> ownedBy(cluster, Kind.OBJECT_STORE)
+                        .with(archive.objectStore(wanted.resources().limits()), "spec"));
+    }
+
+    private ClusterObject ownedBy(ClusterObject cluster, Kind kind) {
+        Map<String, String> owner = Map.of(
+                "apiVersion",
+                cluster.kind().apiVersion(),
+                "kind",
+                cluster.kind().name(),
+                "name",
+                cluster.name(),
+                "uid",
+                cluster.uid().orElseThrow());
+        return object(kind, store).with(List.of(owner), "metadata", "ownerReferences");
     }
 
     /**
@@ -212,13 +270,9 @@ public record DatabaseObjects(String namespace, String store, String storeUid, C
         spec.put(
                 "bootstrap",
                 Map.of("recovery", Map.of("source", store, "recoveryTarget", Map.of("targetTime", moment.toString()))));
-        spec.put(
-                "externalClusters",
-                List.of(Map.of(
-                        "name",
-                        store,
-                        "barmanObjectStore",
-                        archive(wanted.backup().orElseThrow()))));
+        int archive = archives.at(moment);
+        image(archive).ifPresent(image -> spec.put("imageName", image));
+        spec.put("externalClusters", List.of(archive().orElseThrow().source(serverName(archive))));
         return ClusterObject.named(Kind.DATABASE_CLUSTER, namespace, name)
                 .with(
                         Map.of(ObjectMetadata.MANAGED_BY_LABEL, ObjectMetadata.MANAGER, PAST_OF, store),

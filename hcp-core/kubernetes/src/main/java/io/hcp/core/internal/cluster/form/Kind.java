@@ -83,6 +83,10 @@ public record Kind(String apiVersion, String name, String plural, boolean namesp
 
     /** When such a cluster is copied as a whole. */
     public static final Kind BACKUP_SCHEDULE = of("postgresql.cnpg.io/v1", "ScheduledBackup");
+    /** One such copy. */
+    public static final Kind BASE_BACKUP = of("postgresql.cnpg.io/v1", "Backup");
+    /** Where the Barman Cloud plugin archives such a cluster. */
+    public static final Kind OBJECT_STORE = of("barmancloud.cnpg.io/v1", "ObjectStore");
 
     /** Of what a tenant's control plane consists, its description not included, in the order in which it is made. */
     public static final List<Kind> OWNED =

@@ -296,6 +296,7 @@ public final class ClusterPlanner {
         if (!steps.isEmpty()) {
             steps.add(ClusterTask.AWAIT_READY, "of the whole control plane");
         }
+        steps.add(ClusterTask.REVOKE_LOGINS, reasons.toRevoke());
         steps.add(ClusterTask.APPLY_MANIFESTS, observed.inside().manifests());
     }
 

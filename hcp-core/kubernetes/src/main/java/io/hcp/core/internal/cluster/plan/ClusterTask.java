@@ -58,6 +58,8 @@ public enum ClusterTask implements Task {
     EXCLUDE(StepTitles.EXCLUDE, 100),
     /** Remove the tenant's part of the datastore that it shares. */
     WIPE(StepTitles.WIPE, 1_000),
+    /** Revoke the logins to the shared datastore that were replaced. */
+    REVOKE_LOGINS(StepTitles.REVOKE_LOGINS, 15_000),
     /** Read all of a snapshot once, before anything is replaced. */
     VERIFY(StepTitles.VERIFY, 1_000),
     /** Store that the tenant is being restored. */

@@ -67,7 +67,9 @@ final class Roles {
         String group = "postgresql.cnpg.io";
         return new Rule[] {
             rule(group, List.of("clusters"), List.of("get", "create", "patch", "deletecollection")),
-            rule(group, List.of("scheduledbackups"), List.of("get", "create", "patch"))
+            rule(group, List.of("scheduledbackups"), List.of("get", "create", "patch")),
+            rule(group, List.of("backups"), List.of("get", "create")),
+            rule("barmancloud.cnpg.io", List.of("objectstores"), List.of("get", "create", "patch"))
         };
     }
 

@@ -27,6 +27,10 @@ final class StoreDefinition {
                                         "Ready", "string", ".status.conditions[?(@.type==\"Ready\")].status"),
                                 Definitions.column(
                                         "Reason", "string", ".status.conditions[?(@.type==\"Ready\")].reason"),
+                                Definitions.column(
+                                        "Archiving",
+                                        "string",
+                                        ".status.conditions[?(@.type==\"ContinuousArchiving\")].status"),
                                 Definitions.column("Tenants", "integer", ".status.tenants"),
                                 Definitions.column("Endpoint", "string", ".spec.etcd.endpoints[0]"),
                                 Definitions.column("Age", "date", ".metadata.creationTimestamp")),
@@ -48,7 +52,8 @@ final class StoreDefinition {
         status.put(
                 "conditions",
                 Objects.requireNonNull(StatusForm.STATUS.schema().properties().get("conditions"))
-                        .describedAs("Ready: whether tenants can share it; if not, why and what to do."));
+                        .describedAs(
+                                "Ready: whether tenants can share it; if not, why and what to do. The others are false if something needs attention."));
         status.put("tenants", Schema.of("integer").describedAs("How many tenants keep it from being deleted."));
         status.put(
                 "checkedAt",

@@ -145,6 +145,7 @@ public final class MachinePlanner {
         if (!steps.isEmpty()) {
             steps.add(MachineTask.AWAIT_READY, "of the whole control plane");
         }
+        steps.add(MachineTask.REVOKE_LOGINS, new StepReasons(wanted, observed).toRevoke());
     }
 
     /**

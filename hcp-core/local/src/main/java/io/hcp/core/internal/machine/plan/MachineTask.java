@@ -20,6 +20,8 @@ public enum MachineTask implements Task {
     CREATE_KEY(StepTitles.CREATE_KEY, 100),
     /** Let the tenant into the datastore that it shares, and into nothing but its part. */
     ADMIT(StepTitles.ADMIT, 500),
+    /** Revoke the logins to the shared datastore that were replaced. */
+    REVOKE_LOGINS(StepTitles.REVOKE_LOGINS, 500),
     /** Read all of a snapshot once, before anything is replaced. */
     VERIFY(StepTitles.VERIFY, 3_000),
     /** Take authorities, certificates and keys from a snapshot. */

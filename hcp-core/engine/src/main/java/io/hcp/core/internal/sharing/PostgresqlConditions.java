@@ -1,0 +1,135 @@
+package io.hcp.core.internal.sharing;
+
+import io.hcp.api.Condition;
+import io.hcp.api.Condition.Status;
+import io.hcp.api.model.DataStore;
+import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlHealth;
+import io.hcp.core.internal.datastore.StoreAccess;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.Month;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** What needs attention on a PostgreSQL server, although tenants can use it. Pure. */
+record PostgresqlConditions(DataStore store, PostgresqlClient.Server server, Optional<PostgresqlHealth> health) {
+    /** PostgreSQL N had its first minor release in November of this year plus N, and has its last one five years later. */
+    private static final int FIRST_YEAR = 2007;
+
+    private static final int YEARS_MAINTAINED = 5;
+    private static final int MONTHS_BETWEEN_RELEASES = 3;
+    private static final int SHOWN = 20;
+
+    List<Condition> at(Instant now) {
+        List<Condition> all = new ArrayList<>(List.of(isolated(), current(LocalDate.ofInstant(now, ZoneOffset.UTC))));
+        health.ifPresent(known -> {
+            all.add(connections(known));
+            all.add(roles(known));
+            if (store.cloudNativePg().isPresent()) {
+                all.add(monitored(known));
+            }
+        });
+        return all;
+    }
+
+    private static Condition problem(String type, String reason, String problem, String remedy) {
+        return new Condition(type, Status.FALSE, reason, problem + ". Remedy: " + remedy);
+    }
+
+    private Condition isolated() {
+        String type = "Isolated";
+        return server.open().isEmpty()
+                ? new Condition(
+                        type, Status.TRUE, "NoOpenDatabases", "tenants can connect to their own databases alone")
+                : problem(
+                        type,
+                        "OpenDatabases",
+                        "tenants can connect to databases " + server.open(),
+                        "run REVOKE CONNECT ON DATABASE ... FROM PUBLIC for each of them, and grant it to who needs it");
+    }
+
+    /** See https://www.postgresql.org/support/versioning/. Unscheduled releases only raise the latest minor version. */
+    private Condition current(LocalDate today) {
+        String type = "VersionCurrent";
+        YearMonth first = YearMonth.of(FIRST_YEAR + server.version(), Month.NOVEMBER);
+        LocalDate end = first.plusYears(YEARS_MAINTAINED)
+                .atDay(1)
+                .with(TemporalAdjusters.dayOfWeekInMonth(2, DayOfWeek.THURSDAY));
+        String how = store.cloudNativePg().isPresent() ? " by spec.cloudNativePg.imageName" : "";
+        if (today.isAfter(end)) {
+            return problem(
+                    type,
+                    "EndOfLife",
+                    "PostgreSQL %d gets no fixes since %s".formatted(server.version(), end),
+                    "upgrade to a later major version" + how);
+        }
+        long months = first.until(YearMonth.from(today), ChronoUnit.MONTHS);
+        long released = Math.floorDiv(months - 1, MONTHS_BETWEEN_RELEASES) + 1;
+        return health.filter(known -> known.minorVersion() < released)
+                .map(known -> problem(
+                        type,
+                        "MinorOutdated",
+                        "PostgreSQL %d.%d lacks the fixes of later minor versions"
+                                .formatted(server.version(), known.minorVersion()),
+                        "update to the latest minor version" + how))
+                .orElseGet(() -> new Condition(
+                        type,
+                        Status.TRUE,
+                        "Maintained",
+                        "PostgreSQL %d gets fixes until %s".formatted(server.version(), end)));
+    }
+
+    private static Condition connections(PostgresqlHealth health) {
+        String type = "ConnectionsAvailable";
+        return health.connections() * 5L < health.maxConnections() * 4L
+                ? new Condition(type, Status.TRUE, "Available", "more than a fifth of the connections are free")
+                : problem(
+                        type,
+                        "NearlyExhausted",
+                        "%d of %d connections are in use".formatted(health.connections(), health.maxConnections()),
+                        "raise max_connections, or put new tenants into another datastore");
+    }
+
+    private static Condition roles(PostgresqlHealth health) {
+        String type = "RolesManaged";
+        List<String> roles = health.unmanagedRoles();
+        return roles.isEmpty()
+                ? new Condition(
+                        type,
+                        Status.TRUE,
+                        "AdminOptionGranted",
+                        "the administrator may change the roles of all tenants")
+                : problem(
+                        type,
+                        "AdminOptionMissing",
+                        "the administrator may not change or drop %d roles of tenants".formatted(roles.size()),
+                        "as a superuser run GRANT %s TO \"%s\" WITH ADMIN OPTION"
+                                .formatted(
+                                        roles.stream().limit(SHOWN).collect(Collectors.joining(", ")),
+                                        health.administrator()));
+    }
+
+    /** Only a superuser can repair a cluster that an earlier version made. */
+    private Condition monitored(PostgresqlHealth health) {
+        String type = "Monitored";
+        List<String> closed = health.closedToMonitoring().stream()
+                .filter(List.of("postgres", StoreAccess.ADMINISTRATOR)::contains)
+                .toList();
+        return closed.isEmpty()
+                ? new Condition(type, Status.TRUE, "ExporterAdmitted", "the exporter of CloudNativePG can connect")
+                : problem(
+                        type,
+                        "ExporterRefused",
+                        "the exporter of CloudNativePG cannot connect to databases " + closed,
+                        "run kubectl exec service/%s-rw -c postgres -- psql -c 'GRANT CONNECT ON DATABASE %s TO pg_monitor'"
+                                .formatted(store.name(), String.join(", ", closed)));
+    }
+}

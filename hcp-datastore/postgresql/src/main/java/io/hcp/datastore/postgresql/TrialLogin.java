@@ -1,0 +1,74 @@
+package io.hcp.datastore.postgresql;
+
+import io.hcp.api.postgresql.PostgresqlAddress;
+import io.hcp.api.postgresql.PostgresqlPassword;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLException;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
+
+/**
+ * Logs in as a role that does not exist, and tells from the error how the server authenticates tenants. PostgreSQL checks a certificate
+ * or a password before it looks the role up. Errors that prove nothing, those of proxies for example, count as no refusal.
+ */
+final class TrialLogin {
+    private static final String WRONG_PASSWORD = "28P01";
+    private static final String NOT_AUTHORIZED = "28000";
+
+    /** What the driver reports if the server asks for a password and there is none. */
+    private static final String PASSWORD_REQUESTED = "08004";
+
+    /** The function of PostgreSQL that finds that an authenticated role does not exist; messages may be translated. */
+    private static final String AFTER_AUTHENTICATION = "InitializeSessionUserId";
+
+    private TrialLogin() {}
+
+    static Optional<String> refusal(PostgresqlAddress address, Optional<PostgresqlPassword> password) {
+        try (Login login = Login.of(address, password)) {
+            login.connect(address.database()).close();
+            return Optional.empty();
+        } catch (SQLException e) {
+            return password.isPresent() ? ofPassword(e) : ofCertificate(e);
+        }
+    }
+
+    /** Whether the server says that the password of a role that exists is wrong. */
+    static boolean isWrong(PostgresqlAddress address, PostgresqlPassword password) {
+        try (Login login = Login.of(address, Optional.of(password))) {
+            login.connect(address.database()).close();
+            return false;
+        } catch (SQLException e) {
+            return WRONG_PASSWORD.equals(e.getSQLState());
+        }
+    }
+
+    private static Optional<String> ofPassword(SQLException e) {
+        if (isAuthenticated(e)) {
+            return Optional.of("it asks for no password");
+        }
+        return NOT_AUTHORIZED.equals(e.getSQLState()) ? message(e) : Optional.empty();
+    }
+
+    private static Optional<String> ofCertificate(SQLException e) {
+        boolean refused =
+                List.of(NOT_AUTHORIZED, WRONG_PASSWORD, PASSWORD_REQUESTED).contains(String.valueOf(e.getSQLState()))
+                        // With TLS 1.3 the server closes the connection after the handshake, and its alert may be lost.
+                        || e.getCause() instanceof SSLException
+                        || (e.getCause() instanceof SocketException && !(e.getCause() instanceof ConnectException));
+        return refused && !isAuthenticated(e) ? message(e) : Optional.empty();
+    }
+
+    private static Optional<String> message(SQLException e) {
+        return Optional.of(
+                e.getMessage() + (e.getCause() == null ? "" : " " + e.getCause().getMessage()));
+    }
+
+    private static boolean isAuthenticated(SQLException e) {
+        ServerErrorMessage answer = e instanceof PSQLException server ? server.getServerErrorMessage() : null;
+        return answer != null && AFTER_AUTHENTICATION.equals(answer.getRoutine());
+    }
+}
