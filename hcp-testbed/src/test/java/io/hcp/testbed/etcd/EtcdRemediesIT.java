@@ -19,12 +19,16 @@ import io.hcp.testbed.Programs;
 import io.hcp.testbed.contract.ContractEtcd;
 import io.hcp.testbed.local.RealStore;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,6 +108,27 @@ class EtcdRemediesIT {
 
         assertThat(data.resolve("restored/etcd-0/member")).isDirectory();
         assertThat(data.resolve("secrets/root")).isDirectory();
+
+        snapshot.restore(members, data.resolve("again"), etcdutl);
+        assertThat(memberIds(data.resolve("again")))
+                .as("no member of one history can join the other")
+                .hasSize(1)
+                .doesNotContainAnyElementsOf(memberIds(data.resolve("restored")));
+    }
+
+    private static List<String> memberIds(Path restored) throws IOException {
+        try (Stream<Path> logs = Files.list(restored.resolve("etcd-0/member/wal"));
+                InputStream log =
+                        Files.newInputStream(logs.filter(file -> file.toString().endsWith(".wal"))
+                                .findFirst()
+                                .orElseThrow())) {
+            return Pattern.compile("\\{\"id\":(\\d+)")
+                    .matcher(new String(log.readNBytes(4_096), StandardCharsets.ISO_8859_1))
+                    .results()
+                    .map(id -> id.group(1))
+                    .distinct()
+                    .toList();
+        }
     }
 
     @Test

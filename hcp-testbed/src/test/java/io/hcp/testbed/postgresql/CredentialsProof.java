@@ -72,10 +72,15 @@ class CredentialsProof {
               postgresql:
                 pg_hba: [%s]
                 synchronous: {method: any, number: 1, failoverQuorum: true}
+              bootstrap:
+                initdb:
+                  postInitSQL:
+                  - CREATE ROLE hcp_administrator LOGIN CREATEROLE CREATEDB
+                  - CREATE ROLE hcp_manager IN ROLE hcp_administrator
+                  - ALTER ROLE hcp_manager SET role = hcp_administrator
               managed:
                 roles:
-                - {name: hcp_administrator, login: true, createrole: true, createdb: true}
-                - {name: hcp_manager, login: true, createrole: true, createdb: true, inRoles: [hcp_administrator], passwordSecret: {name: database-password}}
+                - {name: hcp_manager, login: true, inRoles: [hcp_administrator], passwordSecret: {name: database-password}}
             ---
             apiVersion: v1
             kind: Service

@@ -52,8 +52,9 @@ class KineTableIT {
     private static final int WATCHES = Integer.getInteger("hcp.watches", 300);
 
     private static final List<String> RAISE = List.of(
-            "INSERT INTO kine.kine (id, name, deleted) SELECT max(id) + 1000000, 'gap-' || (max(id) + 1000000), 1 FROM kine.kine",
-            "UPDATE kine.kine SET prev_revision = (SELECT max(id) FROM kine.kine) WHERE name = 'compact_rev_key'");
+            """
+            INSERT INTO kine.kine (id, name, deleted) SELECT id, 'gap-' || id, 1 FROM (
+              SELECT max(id) + 100000 * (3600 + extract(epoch FROM now() - now()))::bigint AS id FROM kine.kine) AS raised""", "UPDATE kine.kine SET prev_revision = (SELECT max(id) FROM kine.kine) WHERE name = 'compact_rev_key'");
 
     private final AtomicBoolean over = new AtomicBoolean();
     private final Queue<String> lost = new ConcurrentLinkedQueue<>();
@@ -111,7 +112,7 @@ class KineTableIT {
         }
     }
 
-    /** The statements are those of docs/postgresql.md. */
+    /** The statements are those of docs/postgresql.md, for a backup of this moment. */
     @Test
     void restoredDatabase_raisedAboveWhatClientsKnow_endsTheirWatchesAndGoesOn() throws Exception {
         try (PostgresServer server = new PostgresServer()) {
@@ -132,7 +133,7 @@ class KineTableIT {
             }
             try (KineProcess after = new KineProcess(server, TENANT, Files.createDirectory(directory.resolve("b")))) {
                 assertThat(after.list(PREFIX).getKvsCount()).isEqualTo(5);
-                assertThat(after.list(PREFIX).getHeader().getRevision()).isGreaterThan(known + 999_999);
+                assertThat(after.list(PREFIX).getHeader().getRevision()).isGreaterThan(known + 360_000_000 - 1);
                 CompletableFuture<WatchResponse> end = new CompletableFuture<>();
                 after.watch(PREFIX, known + 1, new Listener(told -> {
                     if (told.getCanceled()) {

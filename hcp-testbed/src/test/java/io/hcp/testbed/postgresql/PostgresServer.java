@@ -126,7 +126,9 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Lets roles in by passwords, too, writes the secrets for that, and says how tenants find it then. */
     DataStore describePasswords(Secrets secrets) throws IOException, SQLException {
-        run("CREATE ROLE " + PasswordSecrets.ADMINISTRATOR + " LOGIN CREATEROLE CREATEDB IN ROLE " + ADMINISTRATOR);
+        run(
+                "CREATE ROLE " + PasswordSecrets.ADMINISTRATOR + " LOGIN IN ROLE " + ADMINISTRATOR,
+                "ALTER ROLE " + PasswordSecrets.ADMINISTRATOR + " SET role = " + ADMINISTRATOR);
         authenticate(PasswordSecrets.LOGINS.toArray(String[]::new));
         secrets.write(PasswordSecrets.SERVER_CA, "ca.crt", trustBundle());
         rotate(secrets);
