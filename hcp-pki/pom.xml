@@ -14,7 +14,7 @@
     <automatic.module.name>io.hcp.pki</automatic.module.name>
     <moditect.skip>false</moditect.skip>
     <!-- RSA keys take minutes without the optimizing compiler. -->
-    <test.jvm.arguments>-XX:+UseSerialGC</test.jvm.arguments>
+    <test.jvm.arguments>-XX:+UseSerialGC ${test.jvm.memory}</test.jvm.arguments>
   </properties>
 
   <dependencies>
