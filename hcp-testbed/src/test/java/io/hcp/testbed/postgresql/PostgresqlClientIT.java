@@ -135,6 +135,27 @@ class PostgresqlClientIT {
         }
     }
 
+    @Test
+    void compact_latestChangeIsADeletion_keepsTheRevision() {
+        KeyRange pods = KeyRange.below("/registry/pods/");
+        try (PostgresqlClient administrator = server.administrator()) {
+            administrator.admit(TENANT);
+            try (PostgresqlClient client =
+                    new JdbcPostgresqlConnector().connect(server.as(TENANT).into(TENANT))) {
+                EtcdKeys keys = client.keys();
+                keys.compact(0); // as kine has, at its start
+                long written = keys.put(List.of(entry("/registry/pods/a", "1")));
+                assertThat(keys.delete(pods)).isEqualTo(1);
+
+                keys.compact(written + 1);
+
+                assertThat(keys.read(pods, EtcdKeys.LATEST, 1)).isEqualTo(new KeyPage(written + 1, List.of(), false));
+                assertThat(keys.put(List.of(entry("/registry/pods/a", "2")))).isEqualTo(written + 2);
+            }
+            administrator.remove(TENANT);
+        }
+    }
+
     private static KeyValue entry(String key, String value) {
         return new KeyValue(Octets.utf8(key), Octets.utf8(value), 0);
     }

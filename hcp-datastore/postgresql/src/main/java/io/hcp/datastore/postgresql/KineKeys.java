@@ -47,6 +47,7 @@ final class KineKeys implements EtcdKeys {
     private static final String FORGOTTEN =
             "SELECT coalesce(max(prev_revision), 0) FROM kine.kine WHERE name = 'compact_rev_key'";
 
+    /** The latest row stays even if it is a deletion: its id is the revision. */
     private static final List<String> FORGET = List.of(
             """
             INSERT INTO kine.kine (name, created, deleted, create_revision, prev_revision, lease, value)
@@ -54,7 +55,7 @@ final class KineKeys implements EtcdKeys {
             DELETE FROM kine.kine USING (
                 SELECT prev_revision AS id FROM kine.kine WHERE name <> 'compact_rev_key' AND prev_revision <> 0 AND id <= ?
                 UNION SELECT id FROM kine.kine WHERE deleted <> 0 AND id <= ?) AS old
-            WHERE kine.id = old.id""");
+            WHERE kine.id = old.id AND kine.id < (SELECT max(id) FROM kine.kine)""");
 
     private static final String RAISE = """
             INSERT INTO kine.kine (id, name, deleted) SELECT ?, 'gap-' || ?, 1
