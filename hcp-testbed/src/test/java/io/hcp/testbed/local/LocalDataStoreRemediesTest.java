@@ -21,6 +21,8 @@ import io.hcp.testbed.contract.ContractEtcd;
 import io.hcp.testbed.fake.FakeEtcd;
 import io.hcp.testbed.stored.StoredFiles;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -166,8 +169,9 @@ class LocalDataStoreRemediesTest {
         PostgresqlConnector connector = address -> (PostgresqlClient) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {PostgresqlClient.class},
-                (client, method, arguments) ->
-                        method.getName().equals("server") ? new Server(version.get(), true, List.of()) : null);
+                (client, method, arguments) -> method.isDefault()
+                        ? InvocationHandler.invokeDefault(client, method, arguments)
+                        : answer(method, version.get()));
         DataStore databases = DataStore.builder()
                 .name("databases")
                 .postgresql(p ->
@@ -180,5 +184,9 @@ class LocalDataStoreRemediesTest {
 
             assertThat(hcp.apply(databases).status().usedBy()).isEmpty();
         }
+    }
+
+    private static @Nullable Server answer(Method method, int version) {
+        return method.getName().equals("server") ? new Server(version, true, List.of()) : null;
     }
 }

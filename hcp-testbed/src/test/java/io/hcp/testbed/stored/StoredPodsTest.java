@@ -51,6 +51,9 @@ class StoredPodsTest {
             "TenantControlPlane .*: status\\.journal", // what was done last, which is to look
             "TenantControlPlane .*: status\\.reconciledSpec", // which earlier versions did not note
             "DataStore .*: status\\.checkedAt",
+            "DataStore .*: status\\.conditions\\.(Isolated|VersionCurrent)\\..*", // which earlier versions did not
+            // report
+
             // The garbage collector must not delete a PostgreSQL cluster while tenants use it.
             "(Cluster|Secret|ScheduledBackup) operated.*:"
                     + " metadata\\.(ownerReferences|labels\\.hcp\\.io/datastore-uid).*",

@@ -56,6 +56,17 @@ record DatabaseLifecycle(UnderCluster cluster, Time time) {
 
     /** Creates or updates everything; takes off what earlier versions had the garbage collector delete it by. */
     void apply(Lease lease, DatabaseObjects objects) {
+        apply(lease, objects, objects.cluster());
+    }
+
+    /** Applies everything to a cluster of an earlier version, and changes nothing but its metadata. */
+    void detach(Lease lease, DatabaseObjects objects) {
+        cluster.objects()
+                .get(Kind.DATABASE_CLUSTER, objects.store())
+                .ifPresent(live -> apply(lease, objects, DatabaseDefaults.withSettingsOf(live, objects.cluster())));
+    }
+
+    private void apply(Lease lease, DatabaseObjects objects, ClusterObject wanted) {
         ClusterObject authority = cluster.objects()
                 .get(Kind.SECRET, objects.authorityName())
                 .orElseGet(() ->
@@ -72,7 +83,7 @@ record DatabaseLifecycle(UnderCluster cluster, Time time) {
         cluster.objects()
                 .get(Kind.DATABASE_CLUSTER, objects.store())
                 .ifPresent(live -> applyObjectStore(lease, objects, live));
-        ClusterObject stored = apply(lease, objects.cluster());
+        ClusterObject stored = apply(lease, wanted);
         applyObjectStore(lease, objects, stored);
         objects.schedule(stored).ifPresent(schedule -> {
             ClusterObject unused = apply(lease, schedule);
@@ -81,7 +92,7 @@ record DatabaseLifecycle(UnderCluster cluster, Time time) {
 
     private void applyObjectStore(Lease lease, DatabaseObjects objects, ClusterObject owner) {
         try {
-            Optional<ClusterObject> unused = objects.objectStore(owner).map(wanted -> apply(lease, wanted));
+            Optional<ClusterObject> unused = objects.objectStore(owner).map(fields -> apply(lease, fields));
         } catch (HcpException e) {
             if (e.retryable()) {
                 throw e;

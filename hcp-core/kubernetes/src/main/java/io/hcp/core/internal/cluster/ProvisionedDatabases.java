@@ -53,11 +53,12 @@ record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time tim
                             .isPresent()) {
                         keepForCluster(lease, described.name());
                     }
-                    Optional<String> image = cluster.objects()
-                            .get(Kind.DATABASE_CLUSTER, described.name())
-                            .flatMap(found -> found.text("spec", "imageName"));
                     lifecycle()
-                            .apply(lease, render(described, wanted.withImageName(image))); // a new one is tried first
+                            .detach(
+                                    lease,
+                                    render(
+                                            described,
+                                            wanted.withImageName(Optional.empty()))); // a new one is tried first
                 });
     }
 
