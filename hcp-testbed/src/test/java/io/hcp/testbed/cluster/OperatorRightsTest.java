@@ -43,6 +43,9 @@ class OperatorRightsTest extends RequestedPods {
 
         FakeUnderCluster operator = instances.element().cluster;
         SortedSet<String> used = new TreeSet<>(Rights.NOT_SIMULATED);
+        used.addAll(
+                List.of("get backups", "create backups")); // after a major upgrade, see proof cloudnative-pg-archive
+
         operator.requests().forEach(request -> used.addAll(Rights.needed(request)));
         operator.followed().forEach(kind -> used.addAll(Rights.needed("follow " + kind)));
         assertThat(Rights.ofOperator()).containsExactlyInAnyOrderElementsOf(used);
@@ -104,7 +107,9 @@ class OperatorRightsTest extends RequestedPods {
         DataStore store = DataStore.builder()
                 .name("databases")
                 .cloudNativePg(c -> c.storageSize("1Gi")
-                        .backup(b -> b.destinationPath("s3://backups/tenants").secretName("key")))
+                        .backup(b -> b.destinationPath("s3://backups/tenants")
+                                .secretName("key")
+                                .plugin(true)))
                 .build();
         apply(StoreObject.fresh("tenants", store).object());
         world.destroy("DataStore databases");
