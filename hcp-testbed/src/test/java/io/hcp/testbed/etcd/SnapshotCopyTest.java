@@ -105,7 +105,7 @@ class SnapshotCopyTest {
     private static long replace(EtcdKeys keys, String prefix, byte[] snapshot) {
         SnapshotReader reader = open(snapshot);
         KeyImport copy = new KeyImport(keys, prefix, reader.head().id());
-        long written = copy.replace(reader);
+        long written = copy.replace(reader, () -> {});
         copy.end();
         return written;
     }

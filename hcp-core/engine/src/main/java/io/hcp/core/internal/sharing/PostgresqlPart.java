@@ -8,6 +8,7 @@ import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlAccess;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlPassword;
+import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.plan.StoreState;
@@ -72,30 +73,36 @@ record PostgresqlPart(DataStores stores, DataStore store, String tenantId) imple
 
     private StoreState state(PostgresqlClient server) {
         PostgresqlAccess access = server.access(tenantId);
-        String role = role();
+        Optional<DatabaseLogin> login = passwordLogin();
+        String role = role(login.flatMap(DatabaseLogin::password));
         Optional<String> outdated = Optional.empty();
         if (!access.logins().contains(role)) {
             outdated = Optional.of("as role " + role);
-        } else if (password()
-                .filter(login -> server.refuses(stores.login(store, tenantId).address(), login))
+        } else if (login.filter(
+                        own -> server.refuses(own.address(), own.password().orElseThrow()))
                 .isPresent()) {
             outdated = Optional.of("the server has another password for role " + role);
         } else if (access.outdated()) {
             outdated = Optional.of("its table was set up by an earlier version");
         }
         List<String> former =
-                access.logins().stream().filter(login -> !login.equals(role)).toList();
+                access.logins().stream().filter(other -> !other.equals(role)).toList();
         return new StoreState(
                 store.name(), access.part().admitted(), access.part().filled(), true, outdated, former);
     }
 
+    /** Reads the signer, if tenants log in by passwords. */
+    private Optional<DatabaseLogin> passwordLogin() {
+        return StoreServer.hasPasswords(store) ? Optional.of(stores.login(store, tenantId)) : Optional.empty();
+    }
+
     private Optional<PostgresqlPassword> password() {
-        return StoreServer.hasPasswords(store) ? stores.login(store, tenantId).password() : Optional.empty();
+        return passwordLogin().flatMap(DatabaseLogin::password);
     }
 
     /** The role as which the tenant is to log in. */
-    private String role() {
-        return password().map(PostgresqlPassword::role).orElse(tenantId);
+    private String role(Optional<PostgresqlPassword> password) {
+        return password.map(PostgresqlPassword::role).orElse(tenantId);
     }
 
     @Override
@@ -109,7 +116,7 @@ record PostgresqlPart(DataStores stores, DataStore store, String tenantId) imple
     @Override
     public String revokeFormerLogins() {
         return with(server -> {
-            String role = role();
+            String role = role(password());
             server.revokeOthers(tenantId, role);
             return "only role " + role + " can log in";
         });

@@ -50,15 +50,11 @@ public final class KeyImport {
      * Copies everything that a snapshot has, after removing what is there. {@link #end} is to follow.
      *
      * @param source at its first key; to be verified before, since what is there is lost
+     * @param emptied is run between the removal and the first write
      * @return how many keys were still to be written
      * @throws HcpException if the snapshot cannot be read, or as the datastore's calls do
      */
-    public long replace(SnapshotReader source) {
-        return replace(source, () -> {});
-    }
-
-    /** Copies as {@link #replace(SnapshotReader)} does, and runs something between the removal and the first write. */
-    long replace(SnapshotReader source, Runnable emptied) {
+    public long replace(SnapshotReader source, Runnable emptied) {
         Octets done = reached().orElseGet(() -> begin(emptied));
         long written = 0;
         List<KeyValue> batch = new ArrayList<>();
