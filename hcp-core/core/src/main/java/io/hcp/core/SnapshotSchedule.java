@@ -107,12 +107,21 @@ public final class SnapshotSchedule implements AutoCloseable {
         }
     }
 
+    /** A lower number of kept snapshots frees a full bucket. A failure must not keep the next snapshot from being taken. */
+    private void makeRoom(Subject subject) {
+        try {
+            place.prune(subject.name(), keep);
+        } catch (HcpException e) {
+            LOG.warn("old snapshots of {} are not deleted: {}", subject.name(), e.getMessage());
+        }
+    }
+
     private void look(Subject subject, Instant now) {
         try {
             Optional<Instant> newest = place.newest(subject.name(), subject.tenantId(), now);
             newest.ifPresent(taken -> since.put(subject.name(), taken));
             if (newest.filter(taken -> taken.plus(interval).isAfter(now)).isEmpty()) {
-                place.prune(subject.name(), keep); // a lower number makes room in a full bucket
+                makeRoom(subject);
                 String taken = subject.take().get();
                 since.put(subject.name(), now);
                 LOG.info("snapshot {} was taken", taken);
