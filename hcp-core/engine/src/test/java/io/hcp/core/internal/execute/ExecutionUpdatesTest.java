@@ -16,7 +16,6 @@ import io.hcp.api.progress.StepState;
 import io.hcp.core.fixture.Recorder;
 import io.hcp.core.internal.progress.StepActivity;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
@@ -119,21 +118,25 @@ class ExecutionUpdatesTest extends ExecutionFixture {
     /** That all steps are done is not yet the end: what follows may still fail. */
     @Test
     void updates_untilTheOutcomeIsCertain_sayThatItRuns() throws InterruptedException {
+        CountDownLatch stepsDone = new CountDownLatch(1);
+        CountDownLatch seen = new CountDownLatch(1);
         onSuccess = () -> {
+            stepsDone.countDown();
+            awaitUninterrupted(seen);
             throw problem(ErrorKind.BLOCKED);
         };
         Execution execution = execution(step("a"));
-        execution.updates().subscribe(received);
         execution.start();
+        stepsDone.await();
+        execution.updates().subscribe(received);
 
-        List<OperationState> states = new ArrayList<>();
-        OperationUpdate update = received.next(any -> true);
-        while (update.state() == OperationState.RUNNING) {
-            states.add(update.state());
-            update = received.next(any -> true);
-        }
-        assertThat(states).isNotEmpty();
-        assertThat(update.state()).isEqualTo(OperationState.FAILED);
+        OperationUpdate first = received.next(any -> true);
+        seen.countDown();
+        assertThat(state(first, "a")).isEqualTo(StepState.DONE);
+        assertThat(first.state()).isEqualTo(OperationState.RUNNING);
+        assertThat(received.next(update -> update.state() != OperationState.RUNNING)
+                        .state())
+                .isEqualTo(OperationState.FAILED);
     }
 
     private static StepState state(OperationUpdate update, String step) {
