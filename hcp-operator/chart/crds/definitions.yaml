@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '7'
+    hcp.io/crd-revision: '8'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -452,6 +452,96 @@ spec:
                                   message: write a number of bytes below 8192Pi
                             type: object
                         type: object
+                    type: object
+                  kmsPlugin:
+                    description: The KMS v2 plugin for encryptionAtRest.provider kms,
+                      beside each API server.
+                    properties:
+                      image:
+                        description: The whole name of the image.
+                        type: string
+                      args:
+                        description: The arguments of its entrypoint; no secrets.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      socket:
+                        description: The absolute path of the socket on which it listens,
+                          for example /dev/shm/kms.sock.
+                        type: string
+                      secretName:
+                        description: A Secret of type hcp.io/kms whose entries become
+                          environment variables.
+                        maxLength: 253
+                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                        type: string
+                      resources:
+                        description: CPU and memory; default small requests.
+                        properties:
+                          requests:
+                            description: What is kept for it; chosen at creation if
+                              unset.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                          limits:
+                            description: What it cannot exceed; default nothing.
+                            properties:
+                              cpu:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Processors, for example 250m.
+                                maxLength: 30
+                                maximum: 999999
+                                minimum: 0
+                                pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                x-kubernetes-int-or-string: true
+                              memory:
+                                anyOf:
+                                - type: integer
+                                - type: string
+                                description: Memory, for example 512Mi.
+                                exclusiveMaximum: true
+                                maxLength: 30
+                                maximum: 1000000000000000000
+                                minimum: 0
+                                pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                x-kubernetes-int-or-string: true
+                                x-kubernetes-validations:
+                                - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                    < 0
+                                  message: write a number of bytes below 8192Pi
+                            type: object
+                        type: object
+                    required:
+                    - image
+                    - socket
                     type: object
                   pods:
                     description: Where the pods run, and what is written on them;
@@ -945,6 +1035,7 @@ spec:
                         - secretbox
                         - aesgcm
                         - aescbc
+                        - kms
                         type: string
                       resources:
                         description: What is encrypted, for example configmaps or
@@ -1525,6 +1616,49 @@ spec:
                         != self.etcd.secretName'
                       message: 'use an authority of its own for each: whom one authority
                         trusts, the others must not'
+                  rotation:
+                    description: When keys are replaced without a request; default
+                      never.
+                    properties:
+                      interval:
+                        description: 'The age at which a key is replaced: 24h to 87600h.'
+                        maxLength: 100
+                        pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                        type: string
+                        x-kubernetes-validations:
+                        - rule: duration(self) >= duration('24h') && duration(self)
+                            <= duration('87600h')
+                          message: use 24h to 87600h
+                      keys:
+                        description: What is replaced; default all that the tenant
+                          has, except provided authorities.
+                        items:
+                          enum:
+                          - ClusterAuthority
+                          - EtcdAuthority
+                          - FrontProxyAuthority
+                          - ServiceAccountKey
+                          - EncryptionKeys
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: set
+                      overlap:
+                        description: 'How long the old cluster authority and service-account
+                          key are still accepted: up to 8760h; default 24h.'
+                        maxLength: 100
+                        pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                        type: string
+                        x-kubernetes-validations:
+                        - rule: duration(self) >= duration('0s') && duration(self)
+                            <= duration('8760h')
+                          message: use 0s to 8760h
+                      nodeJobs:
+                        description: Whether privileged Jobs may update the nodes;
+                          default true.
+                        type: boolean
+                    required:
+                    - interval
+                    type: object
                 type: object
                 x-kubernetes-validations:
                 - rule: '!has(self.leafValidity) || !has(self.authorityValidity) ||
@@ -1641,6 +1775,46 @@ spec:
                     description: The age recipient that the last snapshot is encrypted
                       for; needed with deletionPolicy Snapshot.
                     type: string
+                  maintenanceWindow:
+                    description: When requested upgrades, and rotations by policy,
+                      may begin; default always.
+                    properties:
+                      days:
+                        description: On which days it opens; default all.
+                        items:
+                          enum:
+                          - MONDAY
+                          - TUESDAY
+                          - WEDNESDAY
+                          - THURSDAY
+                          - FRIDAY
+                          - SATURDAY
+                          - SUNDAY
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: set
+                      start:
+                        description: When it opens, for example 02:00.
+                        maxLength: 5
+                        pattern: '^(?:(?:[01][0-9]|2[0-3]):[0-5][0-9])$'
+                        type: string
+                      duration:
+                        description: 'How long it is open: 30m to 24h.'
+                        maxLength: 100
+                        pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                        type: string
+                        x-kubernetes-validations:
+                        - rule: duration(self) >= duration('30m') && duration(self)
+                            <= duration('24h')
+                          message: use 30m to 24h
+                      timeZone:
+                        description: The IANA time zone, for example Europe/Berlin;
+                          default UTC.
+                        type: string
+                    required:
+                    - start
+                    - duration
+                    type: object
                 type: object
             required:
             - kubernetes
@@ -1822,7 +1996,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '7'
+    hcp.io/crd-revision: '8'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2304,7 +2478,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '7'
+    hcp.io/crd-revision: '8'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2421,7 +2595,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '7'
+    hcp.io/crd-revision: '8'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2450,8 +2624,8 @@ spec:
       jsonPath: '.metadata.creationTimestamp'
     schema:
       openAPIV3Schema:
-        description: Something that is done with a tenant once. Deleted while it runs,
-          it is cancelled.
+        description: Something that is done with a tenant once. A restore is cancelled
+          if this is deleted.
         properties:
           metadata:
             properties:
@@ -2498,11 +2672,100 @@ spec:
                 - rule: 'has(self.moment) ? !has(self.snapshot) && !has(self.identity)
                     : has(self.snapshot) && has(self.identity)'
                   message: set snapshot and identity, or moment alone
+              rotate:
+                description: Replaces authorities and keys in stages.
+                properties:
+                  keys:
+                    description: What is replaced; default all that the tenant has,
+                      except provided authorities.
+                    items:
+                      enum:
+                      - ClusterAuthority
+                      - EtcdAuthority
+                      - FrontProxyAuthority
+                      - ServiceAccountKey
+                      - EncryptionKeys
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: set
+                  overlap:
+                    description: 'How long the old cluster authority and service-account
+                      key are still accepted: up to 8760h; default 24h.'
+                    maxLength: 100
+                    pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('0s') && duration(self) <=
+                        duration('8760h')
+                      message: use 0s to 8760h
+                  nodeJobs:
+                    description: Whether privileged Jobs may update the nodes; default
+                      true.
+                    type: boolean
+                  revoke:
+                    description: Withdraws the old keys without an overlap, whoever
+                      still uses them.
+                    type: boolean
+                  pauseAt:
+                    description: The stage at which it waits until it is resumed.
+                    enum:
+                    - Requested
+                    - Distributed
+                    - Issued
+                    type: string
+                  action:
+                    description: What is done with the present rotation, instead of
+                      starting one.
+                    enum:
+                    - Pause
+                    - Resume
+                    - TakeBack
+                    - WithdrawNow
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - rule: '!has(self.action) || !(has(self.keys) || has(self.overlap)
+                    || has(self.nodeJobs) || has(self.revoke) || has(self.pauseAt))'
+                  message: set action alone
+              upgrade:
+                description: Brings the tenant to a later version after a preflight,
+                  minor by minor and replica by replica.
+                properties:
+                  version:
+                    description: The version at the end.
+                    maxLength: 12
+                    pattern: '^(?:v?\d{1,3}\.\d{1,3}\.\d{1,3})$'
+                    type: string
+                  via:
+                    description: The releases of minors in between; default those
+                      that the library was tested with.
+                    items:
+                      maxLength: 12
+                      pattern: '^(?:v?\d{1,3}\.\d{1,3}\.\d{1,3})$'
+                      type: string
+                    maxItems: 16
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  ignoreRemovedApis:
+                    description: Goes on although APIs were requested that the version
+                      no longer serves.
+                    type: boolean
+                  snapshotRecipient:
+                    description: Whom a TenantSnapshot is encrypted for that is taken
+                      first; default none.
+                    maxLength: 4000
+                    pattern: '^(?:age1[a-z0-9]+)$'
+                    type: string
+                required:
+                - version
+                type: object
             required:
             - tenant
-            - restore
             type: object
             x-kubernetes-validations:
+            - rule: '[has(self.restore), has(self.rotate), has(self.upgrade)].exists_one(set,
+                set)'
+              message: set one of restore, rotate and upgrade
             - rule: self == oldSelf
               message: 'make another one: this is done once'
           apiVersion:
@@ -2540,7 +2803,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '7'
+    hcp.io/crd-revision: '8'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2647,7 +2910,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '7'
+    hcp.io/crd-revision: '8'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2748,6 +3011,10 @@ spec:
                 description: The last restore of the tenant after which it was checked.
                 format: date-time
                 type: string
+              tenantKeysChangedAt:
+                description: The last rotation of the tenant after which it was issued.
+                format: date-time
+                type: string
             type: object
         required:
         - spec
@@ -2760,7 +3027,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '7'
+    hcp.io/crd-revision: '8'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2865,6 +3132,10 @@ spec:
                 type: string
               tenantRestoredAt:
                 description: The last restore of the tenant after which it was checked.
+                format: date-time
+                type: string
+              tenantKeysChangedAt:
+                description: The last rotation of the tenant after which it was issued.
                 format: date-time
                 type: string
             type: object

@@ -64,6 +64,9 @@ public record Condition(String type, Status status, String reason, String messag
     /** Whether the manifests that the description names are applied in the tenant. Only tenants that name some have it. */
     public static final String MANIFESTS_APPLIED = "ManifestsApplied";
 
+    /** Whether the last rotation is over; until then the reason is its stage. Absent if there never was one. */
+    public static final String KEYS_ROTATED = "KeysRotated";
+
     /**
      * The stored description meets all rules for descriptions. Only of tenants where that is not so, because a newer version of this library
      * has more rules: they are maintained as before, and changes may keep what the description says already.

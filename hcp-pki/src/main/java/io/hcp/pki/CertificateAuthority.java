@@ -22,12 +22,15 @@ public final class CertificateAuthority {
     public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
     /**
-     * How long before its creation an authority is valid. It cannot be replaced, so one that was made while the clock was hours
+     * How long before its creation an authority is valid. Replacing it reaches every node, so one that was made while the clock was hours
      * ahead has to be valid when the clock is right again.
      */
     static final Duration AUTHORITY_SKEW = Duration.ofDays(1);
 
     private static final int KEY_CERT_SIGN = 5;
+
+    /** How many generations back a client may be. TLS stacks limit chains, that of the JDK to eight certificates. */
+    private static final int MOST_CROSS = 5;
 
     private final Credential credential;
     private final List<X509Certificate> cross;
@@ -115,7 +118,7 @@ public final class CertificateAuthority {
         }
         List<X509Certificate> chain = new ArrayList<>();
         chain.add(builder.cross(next.certificate(), credential, period(policy.authorityValidity(), clock.instant())));
-        chain.addAll(served(clock.instant()));
+        served(clock.instant()).stream().limit(MOST_CROSS - 1).forEach(chain::add);
         return new CertificateAuthority(next.credential, chain);
     }
 

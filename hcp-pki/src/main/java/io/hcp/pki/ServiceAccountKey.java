@@ -4,8 +4,11 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.KeyAlgorithm;
 import java.security.KeyPair;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.util.Base64;
 import java.util.List;
 
 /**
@@ -84,6 +87,17 @@ public final class ServiceAccountKey {
      */
     public String publicKeyPem() {
         return Pem.encode(publicKey);
+    }
+
+    /** {@return the id by which Kubernetes names it in tokens: the SHA-256 digest of the public key} */
+    public String keyId() {
+        try {
+            return Base64.getUrlEncoder()
+                    .withoutPadding()
+                    .encodeToString(MessageDigest.getInstance("SHA-256").digest(publicKey.getEncoded()));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
     }
 
     /** Returns the algorithm and size; never the key. */

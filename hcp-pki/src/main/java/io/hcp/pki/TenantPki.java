@@ -356,6 +356,16 @@ public final class TenantPki {
         return authority == Authority.ETCD && dataStore.isPresent();
     }
 
+    TenantPki with(Authority authority, Generations<CertificateAuthority> changed) {
+        Map<Authority, Generations<CertificateAuthority>> all = new EnumMap<>(authorities);
+        all.put(authority, changed);
+        return new TenantPki(all, dataStore, Map.of(), serviceAccountKeys);
+    }
+
+    TenantPki with(Generations<ServiceAccountKey> changed) {
+        return new TenantPki(authorities, dataStore, Map.of(), changed);
+    }
+
     TenantPki withLeaves(Map<String, Leaf> others) {
         return new TenantPki(authorities, dataStore, others, serviceAccountKeys);
     }

@@ -61,6 +61,9 @@ public abstract class ControlPlaneProfile implements WithControlPlaneProfile {
         return SidecarProfile.builder().build();
     }
 
+    /** {@return the plugin for {@link EncryptionProvider#KMS}; default none; not on the local backend} */
+    public abstract Optional<KmsPlugin> kmsPlugin();
+
     /** {@return where its pods run, and what is written on them; not on the local backend} */
     @Value.Default
     public PodProfile pods() {
@@ -173,6 +176,19 @@ public abstract class ControlPlaneProfile implements WithControlPlaneProfile {
             SidecarProfile.Builder builder = SidecarProfile.builder().from(build().konnectivityServer());
             profile.accept(builder);
             return konnectivityServer(builder.build());
+        }
+
+        /**
+         * Describes the plugin for KMS.
+         *
+         * @param kmsPlugin fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder kmsPlugin(Consumer<KmsPlugin.Builder> kmsPlugin) {
+            KmsPlugin.Builder builder = KmsPlugin.builder();
+            kmsPlugin.accept(builder);
+            return kmsPlugin(builder.build());
         }
     }
 }

@@ -4,8 +4,8 @@ import java.util.Set;
 import org.immutables.value.Value;
 
 /**
- * Which objects the API server encrypts before it stores them. The keys are the tenant's own, made once, and kept: what was
- * encrypted with an earlier provider stays readable. Immutable and thread-safe.
+ * Which objects the API server encrypts before it stores them. The keys are the tenant's own. What was encrypted with an
+ * earlier provider stays readable, until a {@link Rotation} encrypts it again. Immutable and thread-safe.
  *
  * @see <a href="https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/">Encrypting confidential data at rest</a>
  */

@@ -1,6 +1,8 @@
 package io.hcp.api.model;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /** What becomes of a tenant in the course of time. Immutable and thread-safe. */
@@ -24,8 +26,24 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
     /** {@return the age recipient of the last snapshot; needed with {@link DeletionPolicy#SNAPSHOT}, and without it of no account} */
     public abstract Optional<String> snapshotRecipient();
 
+    /** {@return when upgrades and rotations may begin; default always; not on the local backend} */
+    public abstract Optional<MaintenanceWindow> maintenanceWindow();
+
     /** Builds a {@link LifecycleProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableLifecycleProfile.Builder {
         Builder() {}
+
+        /**
+         * Describes when upgrades and rotations may begin.
+         *
+         * @param maintenanceWindow fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder maintenanceWindow(Consumer<MaintenanceWindow.Builder> maintenanceWindow) {
+            MaintenanceWindow.Builder builder = MaintenanceWindow.builder();
+            maintenanceWindow.accept(builder);
+            return maintenanceWindow(builder.build());
+        }
     }
 }

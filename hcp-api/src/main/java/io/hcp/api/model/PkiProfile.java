@@ -38,6 +38,9 @@ public abstract class PkiProfile implements WithPkiProfile {
         return ProvidedAuthorities.builder().build();
     }
 
+    /** {@return when keys are replaced without a call; default never; not on the local backend} */
+    public abstract Optional<RotationPolicy> rotation();
+
     /** Builds a {@link PkiProfile}. Not thread-safe. */
     public static final class Builder extends ImmutablePkiProfile.Builder {
         Builder() {}
@@ -53,6 +56,19 @@ public abstract class PkiProfile implements WithPkiProfile {
             ProvidedAuthorities.Builder builder = ProvidedAuthorities.builder();
             authorities.accept(builder);
             return authorities(builder.build());
+        }
+
+        /**
+         * Describes when keys are replaced.
+         *
+         * @param rotation fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder rotation(Consumer<RotationPolicy.Builder> rotation) {
+            RotationPolicy.Builder builder = RotationPolicy.builder();
+            rotation.accept(builder);
+            return rotation(builder.build());
         }
     }
 }

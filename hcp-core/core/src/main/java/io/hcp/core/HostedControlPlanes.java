@@ -6,7 +6,6 @@ import io.hcp.api.ControlPlane;
 import io.hcp.api.Installation;
 import io.hcp.api.Operation;
 import io.hcp.api.SharedDataStore;
-import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
@@ -19,18 +18,13 @@ import io.hcp.api.usage.FleetUsage;
 import io.hcp.api.usage.UsageMeter;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.engine.EngineBackend;
-import io.hcp.core.internal.maintain.MaintainedBackend;
-import io.hcp.core.internal.maintain.Maintainer;
 import io.hcp.core.internal.progress.ListenerDispatch;
-import io.hcp.core.internal.threads.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -42,10 +36,11 @@ import java.util.function.Consumer;
  */
 public final class HostedControlPlanes implements AutoCloseable {
     private final Engine engine;
-    private final AtomicReference<Maintainer> maintainer = new AtomicReference<>();
+    private final Maintenance maintenance;
 
     private HostedControlPlanes(Engine engine) {
         this.engine = engine;
+        this.maintenance = new Maintenance(engine);
     }
 
     /**
@@ -293,18 +288,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      * @throws HcpException with kind {@code UNSUPPORTED} on a backend that is not part of this library
      */
     public void maintain() {
-        engine.requireOpen();
-        MaintainedBackend place = engine.backend()
-                .maintained()
-                .orElseThrow(() -> new HcpException(
-                        ErrorKind.UNSUPPORTED,
-                        "this backend does not look after tenants in the background",
-                        "call reconcile for each of them from time to time"));
-        Maintainer fresh = new Maintainer(
-                place, engine.reconciler(), place.pace(), place.time().executor(DaemonThreads.named("hcp-maintain-")));
-        if (maintainer.compareAndSet(null, fresh)) {
-            fresh.start();
-        }
+        maintenance.start();
     }
 
     /**
@@ -315,7 +299,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      * @throws HcpException with kind {@code UNSUPPORTED} on the local backend, which has no such objects
      */
     public void maintain(SnapshotDirectory snapshots) {
-        answerRequests(snapshots);
+        maintenance.answer(new LibraryRequestHandler(this, snapshots));
     }
 
     /**
@@ -324,18 +308,17 @@ public final class HostedControlPlanes implements AutoCloseable {
      * @param snapshots the same bucket in all processes that maintain these tenants
      */
     public void maintain(SnapshotBucket snapshots) {
-        answerRequests(snapshots);
+        maintenance.answer(new LibraryRequestHandler(this, snapshots));
     }
 
-    private void answerRequests(SnapshotPlace snapshots) {
-        if (engine.backend().maintained().filter(place -> !place.hasRequests()).isPresent()) {
-            throw new HcpException(
-                    ErrorKind.UNSUPPORTED,
-                    "snapshots cannot be asked for by objects where control planes are processes",
-                    "call maintain(), and SnapshotDirectory.schedule(...) for snapshots of all tenants");
-        }
-        maintain();
-        Objects.requireNonNull(maintainer.get()).answer(new LibraryRequestHandler(this, snapshots));
+    /** {@return what replaces the authorities and keys of tenants} */
+    public Rotations rotations() {
+        return new Rotations(engine);
+    }
+
+    /** {@return what brings tenants to later versions of Kubernetes, with a preflight and a way back} */
+    public Upgrades upgrades() {
+        return new Upgrades(engine, tenant -> {});
     }
 
     /**
@@ -488,7 +471,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      */
     @Override
     public void close() {
-        Optional.ofNullable(maintainer.get()).ifPresent(Maintainer::close);
+        maintenance.close();
         engine.close();
     }
 

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Brings the tenants of a bucket back, each from its newest snapshot, with its id, authorities and keys. It never replaces the data of a
@@ -220,13 +222,13 @@ public final class TenantRecovery {
 
     /** GitOps may have created an empty tenant of this name, even with the same id. */
     private static void requireSame(ControlPlane present, SnapshotHead head) {
-        String serial = Credential.parse(file(head, "pki/ca.crt"), file(head, "pki/ca.key"))
-                .certificate()
-                .getSerialNumber()
-                .toString(16);
+        Set<String> serials = head.secrets().keySet().stream()
+                .filter(path -> path.matches("pki/ca(-\\d+)?\\.crt"))
+                .map(path -> Credential.parse(file(head, path), file(head, path.replace(".crt", ".key"))))
+                .map(authority -> authority.certificate().getSerialNumber().toString(16))
+                .collect(Collectors.toSet());
         boolean same = present.spec().tenantId().equals(head.tenant().spec().tenantId())
-                && present.certificates().stream()
-                        .anyMatch(certificate -> certificate.serial().equals(serial));
+                && present.certificates().stream().anyMatch(certificate -> serials.contains(certificate.serial()));
         if (!same) {
             throw new HcpException(
                     ErrorKind.BLOCKED,

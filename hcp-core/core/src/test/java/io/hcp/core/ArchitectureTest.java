@@ -234,7 +234,10 @@ class ArchitectureTest {
                 .layer("request")
                 .definedBy("..internal.cluster.request..")
                 .layer("content")
-                .definedBy("..internal.cluster.access..", "..internal.cluster.manifests..")
+                .definedBy(
+                        "..internal.cluster.access..",
+                        "..internal.cluster.manifests..",
+                        "..internal.cluster.rotation..")
                 .layer("resource")
                 .definedBy("..internal.cluster.resource..")
                 .layer("install")

@@ -148,7 +148,7 @@ class ManifestsTest {
                         "WrongType",
                         "spec.pki",
                         "(list)",
-                        "write fields: keyAlgorithm, leafValidity, authorityValidity, authorities"));
+                        "write fields: keyAlgorithm, leafValidity, authorityValidity, authorities, rotation"));
     }
 
     @Test

@@ -55,7 +55,8 @@ public final class FieldSamples {
      * @return a sample for each of {@link Documents#paths}
      */
     public static List<FieldSample> all() {
-        Map<String, FieldSample> written = Stream.of(controlPlane(), kubernetes(), network(), dataStore(), pki())
+        Map<String, FieldSample> written = Stream.of(
+                        controlPlane(), kubernetes(), network(), dataStore(), pki(), MaintenanceSamples.all())
                 .flatMap(samples -> samples)
                 .collect(Collectors.toMap(FieldSample::path, sample -> sample));
         List<FieldSample> all = Documents.paths().stream()

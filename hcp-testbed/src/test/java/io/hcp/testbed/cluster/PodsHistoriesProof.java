@@ -1,9 +1,15 @@
 package io.hcp.testbed.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.api.model.RotationStage;
 import io.hcp.testbed.cluster.PodsCrashTrials.Scenario;
 import io.hcp.testbed.cluster.PodsCrashTrials.Undisturbed;
 import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -15,6 +21,8 @@ import org.junit.jupiter.api.TestReporter;
                 "a JVM killed at each write, and each write answered too late: imagined tenants in pods end as described",
         minutes = 10)
 class PodsHistoriesProof {
+    private static final int MOST_WRITES = 200;
+
     private interface Trial {
         void run(Scenario scenario, long write, Undisturbed undisturbed);
     }
@@ -33,6 +41,40 @@ class PodsHistoriesProof {
                 PodsCrashTrials.answeredLate(),
                 (scenario, write, undisturbed) -> PodsCrashTrials.answerLate(scenario, write, undisturbed.portrait()));
         Figure.publish(reporter, late + " late answers");
+    }
+
+    @Test
+    void rotation_killedAtEachWrite_isFinishedAndTakenBack(TestReporter reporter) {
+        Set<RotationStage> stages = EnumSet.noneOf(RotationStage.class);
+        int crashes = 0;
+        // A write that is refused kills nobody, so that the first run without a crash is not the last.
+        for (long write = 1; write <= MOST_WRITES; write++) {
+            if (RotationCrashes.kill(new RotatedPods(), write, false).isPresent()) {
+                RotationCrashes.kill(new RotatedPods(), write, true).ifPresent(stages::add);
+                crashes++;
+            } else if (stages.contains(RotationStage.DONE)) {
+                break;
+            }
+        }
+        assertThat(stages).containsExactly(RotationStage.values());
+        Figure.publish(reporter, "a rotation finished, and taken back, after each of " + crashes + " writes");
+    }
+
+    @Test
+    void upgrade_killedAtEachWrite_isFinishedOrTakenBack(TestReporter reporter) {
+        int crashes = 0;
+        for (boolean fails : List.of(false, true)) {
+            for (long write = 1; killsUpgrade(write, fails); write++) {
+                crashes++;
+            }
+        }
+        Figure.publish(reporter, crashes + " crashes of an upgrade");
+    }
+
+    private static boolean killsUpgrade(long write, boolean fails) {
+        try (UpgradedPods pods = new UpgradedPods()) {
+            return pods.kill(write, fails);
+        }
     }
 
     private static int atEachWrite(Stream<Scenario> scenarios, Trial trial) {

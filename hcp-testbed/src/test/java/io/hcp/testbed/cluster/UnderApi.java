@@ -103,9 +103,9 @@ public final class UnderApi implements AutoCloseable {
         Path authority = pathOfFlag("--client-ca-file=");
         TenantClient tenant = TenantClient.overOneConnection(
                 () -> PkiDirectory.at(authority.resolveSibling("")).load(List.of()), Clock.systemUTC());
-        return (method, path, body) -> {
+        return (method, path, body, headers) -> {
             var response = tenant.exchange(
-                    method, URI.create(client.getMasterUrl().toString()).resolve(path), body);
+                    method, URI.create(client.getMasterUrl().toString()).resolve(path), body, headers);
             return new HttpAnswer(response.statusCode(), response.body());
         };
     }

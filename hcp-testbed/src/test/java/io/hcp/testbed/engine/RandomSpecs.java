@@ -37,9 +37,9 @@ final class RandomSpecs {
                             .username(m -> m.claim("sub").prefix("oidc:")))),
             spec -> spec.withKubernetes(k ->
                     k.auditPolicy(p -> p.addRule(r -> r.level(oneOf(List.of(AuditLevel.values())))))),
-            spec -> spec.withKubernetes(k ->
-                    k.encryptionAtRest(e -> e.provider(oneOf(List.of(EncryptionProvider.values())))
-                            .resources(oneOf(List.of(List.of(), List.of("secrets", "configmaps")))))),
+            spec -> spec.withKubernetes(k -> k.encryptionAtRest(e -> e.provider(oneOf(List.of(
+                            EncryptionProvider.SECRETBOX, EncryptionProvider.AESGCM, EncryptionProvider.AESCBC)))
+                    .resources(oneOf(List.of(List.of(), List.of("secrets", "configmaps")))))),
             spec -> spec.withNetworkProfile(n -> n.addCertSan("api-" + number(99) + ".example")),
             spec -> spec.withNetworkProfile(n -> n.certSans(List.of())),
             spec -> spec.withNetworkProfile(n -> n.port(FIRST_PORT * spec.name().length() + below(FIRST_PORT))),

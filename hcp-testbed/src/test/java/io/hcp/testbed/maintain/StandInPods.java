@@ -130,7 +130,7 @@ record StandInPods(KubernetesClient client, String namespace) implements Pods {
     /** A tenant without any object. */
     @Override
     public TenantConnection connect(String pod, TenantPki authorities) {
-        return (method, path, body) -> new HttpAnswer(404, "{}");
+        return (method, path, body, headers) -> new HttpAnswer(404, "{}");
     }
 
     @Override

@@ -27,7 +27,7 @@ final class LibraryProcess {
 
     private LibraryProcess() {}
 
-    /** Arguments: file of the kubeconfig, namespace, point, {@code apply} and a manifest's file, or {@code reconcile} or {@code delete} and a name. */
+    /** Arguments: file of the kubeconfig, namespace, point, {@code apply} and a manifest's file, or {@code reconcile}, {@code resume} or {@code delete} and a name. */
     public static void main(String[] arguments) throws Exception {
         Config config = Config.fromKubeconfig(Files.readString(Path.of(arguments[0])));
         try (KubernetesClient client =
@@ -64,6 +64,7 @@ final class LibraryProcess {
             case "apply" ->
                 hcp.apply(Manifests.read(Files.readString(Path.of(argument)))).awaitReady(LIMIT);
             case "reconcile" -> hcp.reconcile(argument).await(LIMIT);
+            case "resume" -> hcp.rotations().resume(argument).await(LIMIT);
             default -> hcp.delete(argument).await(LIMIT);
         }
     }

@@ -62,6 +62,9 @@ class PodsCrashProof {
             ClusterTask.REPLACE_MEMBERS,
             ClusterTask.ADD_MEMBERS);
 
+    /** Killed by proofs {@code rotation-stages} and {@code pods-histories}. */
+    private static final EnumSet<ClusterTask> STAGED = EnumSet.range(ClusterTask.BEGIN_ROTATION, ClusterTask.UPGRADE);
+
     private static final String NAMESPACE = "tenants";
     private static final String NAME = "victim";
     private static final Duration LIMIT = Duration.ofMinutes(6);
@@ -140,6 +143,7 @@ class PodsCrashProof {
         int kept = share();
         assertThat(killed)
                 .containsExactlyInAnyOrder(EnumSet.complementOf(IN_MEMORY).stream()
+                        .filter(task -> !STAGED.contains(task))
                         .map(ClusterTask::title)
                         .toArray(String[]::new));
         Figure.publish(

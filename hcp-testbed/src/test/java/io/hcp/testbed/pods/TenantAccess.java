@@ -80,6 +80,8 @@ record TenantAccess(SSLContext tls, URI endpoint) {
     private String exchange(String request, Duration limit) throws IOException {
         String stage = "connect";
         try (Socket plain = new Socket()) {
+            plain.bind(null);
+            stage = "connect from port " + plain.getLocalPort();
             plain.setTcpNoDelay(true);
             plain.setSoTimeout((int) limit.toMillis());
             plain.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), (int) LIMIT.toMillis());

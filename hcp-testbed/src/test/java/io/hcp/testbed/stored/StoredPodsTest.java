@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.ControlPlane;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.RotatedKey;
+import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.progress.HcpListener;
 import io.hcp.api.progress.OperationState;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.Manifests;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.OwnObject;
@@ -136,6 +139,22 @@ class StoredPodsTest {
             assertThat(hcp.plan(name).steps()).isEmpty();
             assertThat(hcp.plan(tenant(name).spec()).steps()).isEmpty();
             assertThat(hcp.plan(Manifests.read(described(name))).obstacles()).isEmpty();
+        }
+    }
+
+    /** The first version would sign with the withdrawn authority, and has to leave them alone from then on. */
+    @Test
+    void rotation_storedTenants_endsWithARevisionThatTheFirstVersionDoesNotKnow() {
+        for (String name : tenants()) {
+            hcp.rotations()
+                    .start(name, Rotation.revoking(RotatedKey.CLUSTER_AUTHORITY))
+                    .await(LIMIT);
+
+            assertThat(tenant(name).status().ready()).as(name).isTrue();
+            assertThat(new OwnObject(object("TenantControlPlane " + name))
+                            .record()
+                            .renderRevision())
+                    .isGreaterThan(Blueprint.FIRST_VERSIONS_REVISION);
         }
     }
 

@@ -11,8 +11,10 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.JoinToken;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.progress.HcpListener;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
+import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.under.TenantWorker;
@@ -33,8 +35,9 @@ public final class TenantWithNodes implements AutoCloseable {
     private final List<TenantWorker> workers = new ArrayList<>();
     private final HostedControlPlanes hcp;
     private final ControlPlane tenant;
-    private final Kubectl kubectl;
-    private final KubernetesClient client;
+    private volatile Kubectl kubectl;
+    private volatile KubernetesClient client;
+    private final List<KubernetesClient> formerClients = new ArrayList<>();
 
     TenantWithNodes(UnderCluster cluster, String version, int replicas) {
         this(cluster, described(version, replicas), UnaryOperator.identity());
@@ -59,9 +62,26 @@ public final class TenantWithNodes implements AutoCloseable {
         leaveConntrackAlone(client);
     }
 
+    /** Goes on with a new kubeconfig, and returns it. Calls that are under way keep their client. */
+    String renewKubeconfig() {
+        String kubeconfig = tenant.kubeconfig(k -> k.user("jane"));
+        kubectl.close();
+        formerClients.add(client);
+        kubectl = new Kubectl(kubeconfig);
+        client = new KubernetesClientBuilder()
+                .withConfig(Config.fromKubeconfig(kubeconfig))
+                .build();
+        return kubeconfig;
+    }
+
     private static HostedControlPlanes inPods(UnderCluster cluster) {
-        HostedControlPlanes hcp =
-                HostedControlPlanes.on(KubernetesBackend.using(cluster.client()).inNamespace(NAMESPACE));
+        return inPods(cluster, HcpListener.NONE);
+    }
+
+    static HostedControlPlanes inPods(UnderCluster cluster, HcpListener listener) {
+        HostedControlPlanes hcp = HostedControlPlanes.on(
+                KubernetesBackend.using(cluster.client()).inNamespace(NAMESPACE).etcd(new GrpcEtcdConnector()),
+                listener);
         cluster.client()
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -148,6 +168,33 @@ public final class TenantWithNodes implements AutoCloseable {
         tell(kubectl.run("get", "nodes").orThrow());
     }
 
+    /** Returns what tells that no node has joined again, and that no container of namespace default was restarted. */
+    String identities() {
+        return kubectl.run(
+                        "get",
+                        "nodes,pods",
+                        "--output=custom-columns=:metadata.uid,:status.containerStatuses[*].containerID,:status.containerStatuses[*].restartCount")
+                .orThrow();
+    }
+
+    /** Asserts that DNS and kube-proxy still hear of changes, by a new Service. */
+    void assertServicesWork(String name) {
+        String unused = kubectl.run("expose", "deployment", "web", "--name=" + name, "--port=80", "--target-port=8080")
+                .orThrow();
+        String[] wget = {
+            "exec",
+            pods().names().get(0),
+            "--",
+            "timeout",
+            "5",
+            "wget",
+            "-qO-",
+            "http://" + name + ".default.svc.cluster.local"
+        };
+        await().atMost(LIMIT)
+                .untilAsserted(() -> assertThat(kubectl.run(wget).output()).startsWith("web-"));
+    }
+
     /** Nobody can dial the nodes from now on; pods are started on them, and all add-ons are ready. */
     void shutAndFill() {
         workers.forEach(TenantWorker::shut);
@@ -176,6 +223,7 @@ public final class TenantWithNodes implements AutoCloseable {
     @Override
     public void close() {
         workers.forEach(TenantWorker::kill);
+        formerClients.forEach(KubernetesClient::close);
         client.close();
         kubectl.close();
         hcp.close();

@@ -5,7 +5,13 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.pki.Authority;
+import io.hcp.pki.CertificateAuthority;
+import io.hcp.pki.Generation;
+import io.hcp.pki.ServiceAccountKey;
 import io.hcp.pki.TenantPki;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -44,12 +50,45 @@ final class ApiServerInPod {
                 .map(ServingCertificate::serial);
     }
 
-    /** Who does not know the authorities of the tenant of this pod gets no connection. */
+    /** Whether a client gets a connection and is accepted. */
     static boolean trusts(UnderWorld world, ClusterObject pod, TenantPki authorities) {
-        return world.get(Kind.SECRET, pod.label("hcp.io/tenant").orElse("") + "-ca")
-                .flatMap(secret -> secret.text("data", "tls.crt"))
-                .map(ServingCertificate::parse)
-                .filter(authorities.authority(Authority.CLUSTER).certificate()::equals)
-                .isPresent();
+        return accepts(world, pod, authorities.authority(Authority.CLUSTER));
+    }
+
+    /** Whether a client knows an authority of this pod's tenant, and so gets a connection. */
+    static boolean isKnown(UnderWorld world, ClusterObject pod, TenantPki authorities) {
+        return authorities.generations(Authority.CLUSTER).accepted().stream()
+                .anyMatch(one -> accepts(world, pod, one.value()));
+    }
+
+    private static boolean accepts(UnderWorld world, ClusterObject pod, CertificateAuthority authority) {
+        return file(world, pod, "pki.ca-bundle.crt")
+                .orElseGet(() -> first(world, pod))
+                .contains(authority.credential().certificatePem());
+    }
+
+    /** A pod keeps its files if somebody deletes their Secret. */
+    private static String first(UnderWorld world, ClusterObject pod) {
+        return text(world, pod, "-ca", "tls.crt").orElse("");
+    }
+
+    /** The ids of the keys that check tokens. */
+    static List<String> tokenKeys(UnderWorld world, ClusterObject pod, TenantPki authorities) {
+        String accepted = file(world, pod, "pki.sa.pub").orElse("");
+        return authorities.serviceAccountKeys().all().stream()
+                .map(Generation::value)
+                .filter(key -> accepted.contains(key.publicKeyPem()))
+                .map(ServiceAccountKey::keyId)
+                .toList();
+    }
+
+    private static Optional<String> file(UnderWorld world, ClusterObject pod, String key) {
+        return text(world, pod, "-apiserver", key);
+    }
+
+    private static Optional<String> text(UnderWorld world, ClusterObject pod, String suffix, String key) {
+        return world.get(Kind.SECRET, pod.label("hcp.io/tenant").orElse("") + suffix)
+                .flatMap(secret -> secret.text("data", key))
+                .map(encoded -> new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8));
     }
 }

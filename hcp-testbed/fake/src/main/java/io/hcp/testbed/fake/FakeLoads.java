@@ -6,6 +6,7 @@ import io.hcp.core.internal.usage.Load;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** How much imagined tenants do: always the same, so that a rate can be foretold. Thread-safe. */
@@ -19,6 +20,7 @@ public final class FakeLoads {
     private static final double NANOS = 1e9;
 
     private final Map<String, Use> uses = new ConcurrentHashMap<>();
+    private final Map<String, String> deprecated = new ConcurrentHashMap<>();
 
     /** Makes loads of tenants that nobody uses. */
     public FakeLoads() {}
@@ -34,6 +36,16 @@ public final class FakeLoads {
      */
     public void use(String tenant, double cores, double requests) {
         uses.put(tenant, new Use(cores, requests));
+    }
+
+    /**
+     * Has the API servers of a tenant report a request for a deprecated API.
+     *
+     * @param tenant its name
+     * @param labels of metric {@code apiserver_requested_deprecated_apis}, as they stand between its braces
+     */
+    public void requestDeprecated(String tenant, String labels) {
+        deprecated.put(tenant, labels);
     }
 
     private Use of(String tenant) {
@@ -60,6 +72,8 @@ public final class FakeLoads {
         reader.line("apiserver_request_duration_seconds_bucket{verb=\"GET\",le=\"+Inf\"} " + requests);
         reader.line("apiserver_longrunning_requests{verb=\"WATCH\"} 40");
         reader.line("apiserver_storage_size_bytes 1000000");
+        Optional.ofNullable(deprecated.get(tenant))
+                .ifPresent(labels -> reader.line("apiserver_requested_deprecated_apis{" + labels + "} 1"));
         return reader.read();
     }
 }

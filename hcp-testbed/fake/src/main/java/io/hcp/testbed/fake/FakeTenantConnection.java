@@ -1,5 +1,7 @@
 package io.hcp.testbed.fake;
 
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
@@ -10,21 +12,26 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
 /**
- * The API of a simulated tenant, as far as the library calls it: objects by path, lists by one label, discovery of some built-in kinds,
- * and tokens. Applying replaces the whole object.
+ * The API of a simulated tenant, as far as the library calls it: objects by path, lists, discovery of some built-in kinds, and
+ * tokens. Applying replaces the whole object; a Job ends at once.
  */
-record FakeTenantConnection(InsideTenants inside, String tenant, Instant now) implements TenantConnection {
+record FakeTenantConnection(InsideTenants inside, String tenant, Instant now, Supplier<List<String>> tokenKeys)
+        implements TenantConnection {
     private static final HttpAnswer NOT_FOUND = new HttpAnswer(404, "{\"message\": \"not found\"}");
     private static final Pattern BUILT_IN = Pattern.compile(
             ".*/clusterroles/(cluster-admin|admin|edit|view)|/api/v1/namespaces/(default|kube-system|kube-public)");
     private static final Pattern NAMESPACED = Pattern.compile("/namespaces/([^/]+)/");
     private static final Pattern SELECTOR = Pattern.compile("labelSelector=([^=&]+)(?:=([^&]+))?");
+    private static final Pattern FIELD = Pattern.compile("fieldSelector=([^=&]+)=([^&]+)");
+    private static final HttpAnswer FORBIDDEN = new HttpAnswer(403, "{\"message\": \"denied by a policy\"}");
     private static final int SHORTEST_TOKEN = 600;
     private static final Map<String, List<String>> KINDS = Map.of(
             "/api/v1", List.of("Namespace", "ConfigMap", "Secret", "Service", "ServiceAccount"),
@@ -32,13 +39,14 @@ record FakeTenantConnection(InsideTenants inside, String tenant, Instant now) im
             "/apis/rbac.authorization.k8s.io/v1", List.of("Role", "RoleBinding", "ClusterRole", "ClusterRoleBinding"));
 
     @Override
-    public HttpAnswer send(String method, String target, String body) {
+    public HttpAnswer send(String method, String target, String body, Map<String, String> headers) {
         String path = URI.create(target).getPath();
         String query = String.valueOf(URI.create(target).getQuery());
         return switch (method) {
             case "GET" -> read(path, query);
             case "DELETE" -> remove(path);
-            case "PATCH" -> store(path, parse(body), query.contains("dryRun"));
+            case "PATCH" ->
+                headers.isEmpty() ? store(path, parse(body), query.contains("dryRun")) : annotate(path, parse(body));
             case "POST" -> path.endsWith("/token") ? token(path, parse(body)) : post(path, parse(body));
             default -> throw new IllegalArgumentException(method);
         };
@@ -57,6 +65,14 @@ record FakeTenantConnection(InsideTenants inside, String tenant, Instant now) im
                             })
                             .toList()));
         }
+        if (path.equals("/openid/v1/jwks")) {
+            return ok(Map.of(
+                    "keys",
+                    tokenKeys.get().stream().map(id -> Map.of("kid", id)).toList()));
+        }
+        if (query.contains("limit=")) {
+            return ok(Map.of("items", list(path, query)));
+        }
         if (KINDS.containsKey(path)) {
             return ok(Map.of(
                     "resources",
@@ -66,6 +82,8 @@ record FakeTenantConnection(InsideTenants inside, String tenant, Instant now) im
                                     kind,
                                     "name",
                                     kind.toLowerCase(Locale.ROOT) + "s",
+                                    "verbs",
+                                    List.of("list", "patch"),
                                     "namespaced",
                                     !kind.matches("Namespace|Cluster.*")))
                             .toList()));
@@ -73,6 +91,46 @@ record FakeTenantConnection(InsideTenants inside, String tenant, Instant now) im
         return inside.read(tenant, path)
                 .map(json -> new HttpAnswer(200, json))
                 .orElse(BUILT_IN.matcher(path).matches() ? ok(Map.of()) : NOT_FOUND);
+    }
+
+    /** Of all namespaces, in one page. */
+    private List<Map<String, Object>> list(String path, String query) {
+        if (path.endsWith("/apiservices")) {
+            return KINDS.keySet().stream()
+                    .sorted()
+                    .map(prefix -> prefix.split("/", -1))
+                    .map(parts -> Map.<String, Object>of(
+                            "spec",
+                            Map.of("group", parts.length > 3 ? parts[2] : "", "version", parts[parts.length - 1])))
+                    .toList();
+        }
+        Matcher field = FIELD.matcher(query);
+        Predicate<Map<String, Object>> selected = field.find()
+                ? object -> Models.text(object, field.group(1).split("\\.", -1)).equals(field.group(2))
+                : object -> true;
+        return inside.listInAllNamespaces(tenant, path).stream()
+                .map(Models::read)
+                .filter(selected)
+                .toList();
+    }
+
+    /** Only annotations can be merged. */
+    private HttpAnswer annotate(String path, Map<String, Object> patch) {
+        if (inside.isRefused(path)) {
+            return FORBIDDEN;
+        }
+        return get(path)
+                .map(found -> {
+                    ClusterObject object = new ClusterObject(Kind.POD, found);
+                    for (Map.Entry<String, Object> entry : new ClusterObject(Kind.POD, patch)
+                            .object("metadata", "annotations")
+                            .entrySet()) {
+                        object = object.with(entry.getValue(), "metadata", "annotations", entry.getKey());
+                    }
+                    inside.written(path);
+                    return store(path, object.tree(), false);
+                })
+                .orElse(NOT_FOUND);
     }
 
     private HttpAnswer remove(String path) {
@@ -83,6 +141,13 @@ record FakeTenantConnection(InsideTenants inside, String tenant, Instant now) im
 
     private HttpAnswer post(String collection, Map<String, Object> object) {
         String path = collection + "/" + Models.text(object, "metadata", "name");
+        if (inside.isRefused(path)) {
+            return FORBIDDEN;
+        }
+        if (collection.endsWith("/jobs")) {
+            inside.written("Job on " + Models.text(object, "spec", "template", "spec", "nodeName"));
+            object.put("status", Map.of("conditions", List.of(Map.of("type", "Complete", "status", "True"))));
+        }
         return get(path).isPresent() ? new HttpAnswer(409, "already exists") : store(path, object, false);
     }
 

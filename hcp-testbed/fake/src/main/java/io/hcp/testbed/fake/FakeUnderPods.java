@@ -4,7 +4,9 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.usage.ApiMetrics;
@@ -109,13 +111,17 @@ final class FakeUnderPods implements Pods {
     @Override
     public TenantConnection connect(String pod, TenantPki authorities) {
         UnderWorld world = cluster.world();
-        return (method, path, body) -> cluster.read(() -> world.get(Kind.POD, pod)
+        return (method, path, body, headers) -> cluster.read(() -> world.get(Kind.POD, pod)
                 .filter(UnderBudgets::isReady)
-                .filter(found -> ApiServerInPod.trusts(world, found, authorities))
-                .flatMap(found -> found.label("hcp.io/tenant"))
-                .map(tenant -> new FakeTenantConnection(
-                                world.inside(), tenant, world.time().instant())
-                        .send(method, path, body))
+                .filter(found -> ApiServerInPod.isKnown(world, found, authorities))
+                .map(found -> ApiServerInPod.trusts(world, found, authorities)
+                        ? new FakeTenantConnection(
+                                        world.inside(),
+                                        found.label("hcp.io/tenant").orElse(""),
+                                        world.time().instant(),
+                                        () -> ApiServerInPod.tokenKeys(world, found, authorities))
+                                .send(method, path, body, headers)
+                        : new HttpAnswer(401, "Unauthorized"))
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.TENANT_API, "pod " + pod + " cannot be reached", "see whether it runs")));
     }

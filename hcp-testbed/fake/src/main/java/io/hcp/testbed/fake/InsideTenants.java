@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** What is in imagined tenants, as far as the library writes it, and who can reach them. Thread-safe. */
@@ -18,6 +19,8 @@ public final class InsideTenants {
     private final Set<String> edited = new HashSet<>();
 
     private final List<Visit> visits = new ArrayList<>();
+    private final List<String> written = new ArrayList<>();
+    private Predicate<String> refused = path -> false;
     private Predicate<String> cutOff = tenant -> false;
 
     InsideTenants() {}
@@ -86,6 +89,38 @@ public final class InsideTenants {
                 .sorted(Map.Entry.comparingByKey())
                 .map(Map.Entry::getValue)
                 .toList();
+    }
+
+    synchronized List<String> listInAllNamespaces(String tenant, String collection) {
+        return new TreeMap<>(of(tenant))
+                .entrySet().stream()
+                        .filter(object -> object.getKey()
+                                .replaceFirst("/namespaces/[^/]+(?=/)", "")
+                                .startsWith(collection + "/"))
+                        .map(Map.Entry::getValue)
+                        .toList();
+    }
+
+    /**
+     * Has admission in all tenants refuse to create or patch objects.
+     *
+     * @param paths of which objects
+     */
+    public synchronized void refuse(Predicate<String> paths) {
+        refused = paths;
+    }
+
+    synchronized boolean isRefused(String path) {
+        return refused.test(path);
+    }
+
+    synchronized void written(String what) {
+        written.add(what);
+    }
+
+    /** {@return the paths of the objects that were patched, and {@code Job on NODE} for each Job, in order} */
+    public synchronized List<String> written() {
+        return List.copyOf(written);
     }
 
     private Map<String, String> of(String tenant) {

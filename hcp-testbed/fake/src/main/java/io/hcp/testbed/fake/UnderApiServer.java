@@ -63,8 +63,12 @@ final class UnderApiServer {
 
     private ClusterObject born(ClusterObject object) {
         requireStayingNamespace(object);
+        ClusterObject identified = object.with("uid-" + entries.next(), "metadata", "uid");
+        // Secrets have no generation: a change of their data shows only in the resource version.
         return admission.apply(defaults.apply(
-                object.with("uid-" + entries.next(), "metadata", "uid").with(1L, "metadata", "generation")));
+                object.kind().equals(Kind.SECRET)
+                        ? identified.with(time.instant().toString(), "metadata", "creationTimestamp")
+                        : identified.with(1L, "metadata", "generation")));
     }
 
     private void requireStayingNamespace(ClusterObject object) {

@@ -4,6 +4,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,26 +91,39 @@ final class UnderControllers {
             old.forEach(world.entries()::remove);
             old.clear();
         }
-        Optional<String> refusal = Optional.empty();
-        for (int i = fresh.size(); i < wanted && refusal.isEmpty(); i++) {
-            refusal = pods.make(deployment, replicaSet + "-" + world.entries().next(), Map.of(TEMPLATE_HASH, hash));
-        }
-        refusal.ifPresent(why -> pods.tellFailedCreate(REPLICA_SET, replicaSet, "Error creating: " + why));
         old.forEach(pod -> pods.tell(pod, pods.isUp(pod)));
-        long ready =
-                fresh.stream().filter(pod -> pods.tell(pod, pods.isUp(pod))).count();
-        if (ready >= wanted) {
-            old.forEach(world.entries()::remove);
+        List<ClusterObject> ready =
+                fresh.stream().filter(pod -> pods.tell(pod, pods.isUp(pod))).toList();
+        int available = (int)
+                ready.stream().filter(pod -> pods.isAvailable(pod, deployment)).count();
+        // One pod more than wanted, and none fewer: an old one goes for each new one that is available.
+        int left = Math.max(0, Math.min(old.size(), wanted - available));
+        old.stream()
+                .sorted(Comparator.comparing(pod -> !pods.isUp(pod)))
+                .skip(left)
+                .forEach(world.entries()::remove);
+        if (available >= wanted) {
             fresh.stream().skip(wanted).forEach(world.entries()::remove);
         }
-        int left = ready >= wanted ? 0 : old.size();
-        long made = refusal.isEmpty() ? wanted : fresh.size();
+        int made = Math.min(fresh.size(), wanted);
+        Optional<String> refusal = Optional.empty();
+        while (refusal.isEmpty() && made < wanted && (made == 0 || made + left <= wanted)) {
+            refusal = pods.make(deployment, replicaSet + "-" + world.entries().next(), Map.of(TEMPLATE_HASH, hash));
+            made += refusal.isEmpty() ? 1 : 0;
+        }
+        refusal.ifPresent(why -> pods.tellFailedCreate(REPLICA_SET, replicaSet, "Error creating: " + why));
+        tell(deployment, new Counts(made, left, ready.size(), available), refusal);
+    }
+
+    private record Counts(long updated, long old, long ready, long available) {}
+
+    private void tell(ClusterObject deployment, Counts counts, Optional<String> refusal) {
         Map<String, Object> status = new LinkedHashMap<>();
         status.put("observedGeneration", deployment.number("metadata", "generation"));
-        status.put("replicas", made + left);
-        status.put("updatedReplicas", made);
-        status.put("readyReplicas", ready);
-        status.put("availableReplicas", ready);
+        status.put("replicas", counts.updated() + counts.old());
+        status.put("updatedReplicas", counts.updated());
+        status.put("readyReplicas", counts.ready());
+        status.put("availableReplicas", counts.available());
         refusal.map(why -> firstFailure(deployment, why))
                 .ifPresent(why -> status.put(
                         "conditions",

@@ -123,6 +123,7 @@ public final class UnderPods {
                 .with("uid-" + world.entries().next(), "metadata", "uid")
                 .with(world.time().instant().toString(), "metadata", "creationTimestamp")
                 .with(labels, "metadata", "labels")
+                .with(template.object("metadata", "annotations"), "metadata", "annotations")
                 .with(ownedBy(workload), "metadata", "ownerReferences")
                 .with(template.object("spec"), "spec");
         Optional<String> refusal = admission.apply(pod);
@@ -201,6 +202,11 @@ public final class UnderPods {
     private static Instant readyFrom(ClusterObject pod) {
         return Instant.parse(pod.text("metadata", "creationTimestamp").orElseThrow())
                 .plus(UnderWorld.START_UP);
+    }
+
+    /** Whether a ready pod has been so for as long as its workload demands. */
+    boolean isAvailable(ClusterObject pod, ClusterObject workload) {
+        return !world.time().instant().isBefore(readyFrom(pod).plusSeconds(workload.number("spec", "minReadySeconds")));
     }
 
     /** Whether a pod can be ready, as far as it depends on itself. */

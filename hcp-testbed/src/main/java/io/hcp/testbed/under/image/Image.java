@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -253,6 +254,24 @@ public record Image(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /**
+     * Describes the image of the etcd that goes with a release of Kubernetes, without the tools.
+     *
+     * @param kubernetesVersion for example {@code 1.37.2}
+     * @return the image
+     */
+    public static Image ofEtcd(String kubernetesVersion) {
+        String version = ReleaseCatalog.bundled()
+                .find(KubernetesVersion.parse(kubernetesVersion))
+                .orElseThrow()
+                .etcdVersion();
+        Program program = new Program("etcd", version);
+        return of(
+                "registry.k8s.io/etcd:v" + version,
+                Objects.requireNonNull(Programs.provide(List.of(program)).get(program)),
+                "etcd");
     }
 
     /** Has the tools, too, as the released one. */

@@ -158,7 +158,10 @@ final class ApiServerBlueprint {
             give(
                     "encryption-provider-config",
                     EncryptionFile.NAME,
-                    StructuredFiles.encryption(kubernetes.encryptionAtRest(), input.encryption()));
+                    StructuredFiles.encryption(
+                            kubernetes.encryptionAtRest(),
+                            input.encryption(),
+                            input.tenant().controlPlane().kmsPlugin()));
         }
     }
 

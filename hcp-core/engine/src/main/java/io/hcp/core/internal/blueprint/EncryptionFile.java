@@ -68,7 +68,7 @@ public final class EncryptionFile {
      * @return true if the same objects are written with the same key
      */
     public static boolean isSame(Optional<EncryptionAtRest> one, Optional<EncryptionAtRest> other) {
-        return one.map(EncryptionState::keyFor).equals(other.map(EncryptionState::keyFor))
+        return one.map(EncryptionAtRest::provider).equals(other.map(EncryptionAtRest::provider))
                 && one.map(EncryptionState::resourcesOf).equals(other.map(EncryptionState::resourcesOf));
     }
 }

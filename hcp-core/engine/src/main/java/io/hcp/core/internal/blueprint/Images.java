@@ -18,6 +18,8 @@ public final class Images {
     /** The series with support until 2030; its tag moves with corrections. */
     private static final String HAPROXY = "library/haproxy:3.2-alpine";
 
+    private static final String BUSYBOX = "library/busybox:1";
+
     private static final String TUNNEL = "kas-network-proxy/proxy-";
 
     private Images() {}
@@ -72,6 +74,11 @@ public final class Images {
     /** {@return the image of the proxy on nodes, see {@link io.hcp.core.internal.spec.NodeProxy}} */
     public static String haproxy(TenantControlPlane tenant) {
         return name(tenant.controlPlane().registrySettings(), orOthers(registry(tenant)), HAPROXY);
+    }
+
+    /** {@return the image of the Jobs that update nodes in a rotation} */
+    public static String busybox(TenantControlPlane tenant) {
+        return name(tenant.controlPlane().registrySettings(), orOthers(registry(tenant)), BUSYBOX);
     }
 
     private static String orOthers(String registry) {

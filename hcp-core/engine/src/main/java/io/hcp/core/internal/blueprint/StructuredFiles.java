@@ -7,6 +7,7 @@ import io.hcp.api.model.ClaimMapping;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.ExtraMapping;
 import io.hcp.api.model.JwtIssuer;
+import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.TokenRule;
 import io.hcp.core.internal.yaml.PortableYaml;
 import java.util.ArrayList;
@@ -148,25 +149,27 @@ final class StructuredFiles {
      * What is encrypted. The wanted provider comes first, so that it writes; the others, and none at all, can still be
      * read. Resources that are no longer to be encrypted are written in the clear and read either way.
      */
-    static ConfigFile encryption(Optional<EncryptionAtRest> wanted, EncryptionState state) {
+    static ConfigFile encryption(Optional<EncryptionAtRest> wanted, EncryptionState state, Optional<KmsPlugin> plugin) {
         List<Map<String, Object>> entries = new ArrayList<>();
         List<String> encrypted = wanted.map(EncryptionState::resourcesOf).orElse(List.of());
         wanted.ifPresent(encryption -> {
-            String key = EncryptionState.keyFor(encryption);
-            List<Map<String, Object>> providers = new ArrayList<>(List.of(provider(key)));
-            state.keys().stream().filter(other -> !other.equals(key)).forEach(other -> providers.add(provider(other)));
+            String key = state.keyFor(encryption);
+            List<Map<String, Object>> providers = new ArrayList<>(List.of(provider(key, plugin)));
+            state.keys().stream()
+                    .filter(other -> !other.equals(key))
+                    .forEach(other -> providers.add(provider(other, plugin)));
             providers.add(identity());
             entries.add(entry(encrypted, providers));
         });
         List<String> before = formerlyEncrypted(state.resources(), encrypted);
         if (!before.isEmpty()) {
             List<Map<String, Object>> providers = new ArrayList<>(List.of(identity()));
-            state.keys().forEach(key -> providers.add(provider(key)));
+            state.keys().forEach(key -> providers.add(provider(key, plugin)));
             entries.add(entry(before, providers));
         }
         Map<String, Object> file = kind(API_SERVER_CONFIG, "EncryptionConfiguration");
         file.put("resources", entries);
-        return new ConfigFile(PortableYaml.write(file), new TreeSet<>(state.keys()));
+        return new ConfigFile(PortableYaml.write(file), new TreeSet<>(state.storedKeys()));
     }
 
     /** What a wider one covers is left out: it is read with the same keys there. */
@@ -186,11 +189,16 @@ final class StructuredFiles {
         return entry;
     }
 
-    private static Map<String, Object> provider(String key) {
+    private static Map<String, Object> provider(String key, Optional<KmsPlugin> plugin) {
         Map<String, Object> named = new LinkedHashMap<>();
         named.put("name", key);
+        if (EncryptionState.isKms(key)) {
+            named.put("apiVersion", "v2");
+            named.put("endpoint", "unix://" + plugin.map(KmsPlugin::socket).orElse(""));
+            return Map.of(EncryptionState.provider(key), named);
+        }
         named.put("secret", ConfigFile.place(key));
-        return Map.of(key.substring(0, key.lastIndexOf('-')), Map.of("keys", List.of(named)));
+        return Map.of(EncryptionState.provider(key), Map.of("keys", List.of(named)));
     }
 
     private static Map<String, Object> identity() {

@@ -227,6 +227,26 @@ public final class Engine implements AutoCloseable {
         return begin(Request.lookAfter(name));
     }
 
+    /**
+     * Reconciles a tenant of which something was just recorded. A reconcile that this process has begun before is cancelled.
+     *
+     * @param name the tenant
+     * @return the work
+     */
+    public Operation reconcileAnew(String name) {
+        underWay(name)
+                .filter(earlier -> earlier.plan().kind() == PlanKind.RECONCILE)
+                .ifPresent(earlier -> {
+                    earlier.cancel();
+                    try {
+                        earlier.await(ENDING);
+                    } catch (HcpException e) {
+                        LOG.debug("the earlier reconcile of tenant \"{}\" has ended: {}", name, e.getMessage());
+                    }
+                });
+        return reconcile(name);
+    }
+
     /** {@return what a maintainer of the tenants calls} */
     public TenantReconciler reconciler() {
         return new TenantReconciler() {

@@ -4,6 +4,7 @@ import io.hcp.api.Condition;
 import io.hcp.api.JoinToken;
 import io.hcp.api.TenantCertificate;
 import io.hcp.api.TenantSnapshot;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.progress.OperationReport;
 import io.hcp.api.spi.PreparedPlan;
@@ -13,6 +14,8 @@ import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.gateway.Journal;
 import io.hcp.core.internal.gateway.JournalEntry;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.gateway.TenantRotation;
+import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.usage.TenantSample;
 import java.io.IOException;
@@ -94,6 +97,23 @@ public interface EngineTenant extends TenantBackend {
      */
     default Optional<PreparedPlan> planByLastDescription(HcpException refusal) {
         return Optional.empty();
+    }
+
+    /** {@return what records rotations of its keys} */
+    default TenantRotation rotation() {
+        throw withoutStages("rotates no keys");
+    }
+
+    /** {@return what records upgrades in stages} */
+    default TenantUpgrade upgrade() {
+        throw withoutStages("has no upgrades in stages");
+    }
+
+    private static HcpException withoutStages(String what) {
+        return new HcpException(
+                ErrorKind.UNSUPPORTED,
+                "this backend " + what,
+                "use the Kubernetes backend. Here, apply a description with the next minor to upgrade, and create a new tenant for new keys");
     }
 
     /** {@return what was done with the tenant last} */

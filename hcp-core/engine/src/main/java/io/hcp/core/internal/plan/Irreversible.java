@@ -10,6 +10,9 @@ public final class Irreversible {
     public static final String ENCRYPTION =
             "encryption only grows: keys and resources stay in the configuration, so that what was encrypted can be read";
 
+    /** Of the end of a rotation. */
+    public static final String WITHDRAWAL = "what the withdrawn keys have signed is never accepted again";
+
     /** Of a deletion. */
     public static final String DELETION =
             "a deletion that has begun can only be finished: apply is refused from then on";

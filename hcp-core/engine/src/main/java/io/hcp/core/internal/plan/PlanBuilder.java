@@ -93,6 +93,17 @@ public final class PlanBuilder {
         add(WorkStep.id(task, component), task, Optional.of(component), reason, after);
     }
 
+    /**
+     * Adds one of several steps of the same task, which waits for all that were added before.
+     *
+     * @param task what it does
+     * @param subject what it does that with; the end of its id
+     * @param reason why
+     */
+    public void addFor(Task task, String subject, String reason) {
+        add(task.title() + " " + subject, task, Optional.empty(), reason, ids());
+    }
+
     private void add(String id, Task task, Optional<Component> component, String reason, Set<String> after) {
         Set<String> implied = new HashSet<>();
         after.forEach(before -> implied.addAll(ancestors.getOrDefault(before, Set.of())));

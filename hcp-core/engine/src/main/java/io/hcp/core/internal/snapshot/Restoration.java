@@ -6,6 +6,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.CertificateBlueprint;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.pki.Authority;
 import io.hcp.pki.CertificateAuthority;
@@ -153,18 +154,19 @@ public record Restoration(SnapshotSource source, SnapshotHead head) {
     }
 
     /**
-     * Makes sure that objects can be read where they will be: AES-GCM authenticates where they are, too.
+     * Makes sure that objects can be read where they will be: AES-GCM, also that of KMS, authenticates where they are, too.
      *
      * @param space where that is
      * @throws HcpException with kind {@code BLOCKED} if they could not
      */
     public void requireReadable(KeySpace space) {
-        boolean bound = head.tenant().encryption().keys().stream().anyMatch(key -> key.startsWith("aesgcm"));
+        EncryptionState encryption = head.tenant().encryption();
+        boolean bound = encryption.usesKms() || encryption.keys().stream().anyMatch(key -> key.startsWith("aesgcm"));
         if (bound && !space.prefix().equals(head.prefix())) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
-                    "objects of snapshot %s are encrypted with aesgcm, and can be read only below %s"
-                            .formatted(head.id(), head.prefix()),
+                    "objects of snapshot %s are encrypted with %s, and can be read only below %s"
+                            .formatted(head.id(), encryption.usesKms() ? "kms" : "aesgcm", head.prefix()),
                     "restore it as tenant \"%s\", and into the datastore that it was taken from"
                             .formatted(head.tenant().spec().name()));
         }

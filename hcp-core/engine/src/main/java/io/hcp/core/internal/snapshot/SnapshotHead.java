@@ -48,7 +48,7 @@ public record SnapshotHead(
      * @throws HcpException of kind {@code PKI_DAMAGED} if a key is missing
      */
     public SnapshotHead requireKeys(UnaryOperator<String> place) {
-        for (String key : tenant.encryption().keys()) {
+        for (String key : tenant.encryption().storedKeys()) {
             if (!secrets.containsKey(Restoration.ENCRYPTION + key + ".key")) {
                 throw new HcpException(
                         ErrorKind.PKI_DAMAGED,

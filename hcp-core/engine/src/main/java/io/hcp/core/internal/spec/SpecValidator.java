@@ -22,6 +22,7 @@ import io.hcp.core.internal.spec.rules.PkiRules;
 import io.hcp.core.internal.spec.rules.PodRules;
 import io.hcp.core.internal.spec.rules.RangeRules;
 import io.hcp.core.internal.spec.rules.ResourceRules;
+import io.hcp.core.internal.spec.rules.RotationRules;
 import io.hcp.core.internal.spec.rules.Rule;
 import io.hcp.core.internal.spec.rules.SharedStoreRules;
 import io.hcp.core.internal.spec.rules.TenantRules;
@@ -51,6 +52,7 @@ public final class SpecValidator {
                     NodeRangeRules.ALL,
                     DataStoreRules.ALL,
                     PkiRules.ALL,
+                    RotationRules.ALL,
                     AddonRules.ALL,
                     LifecycleRules.ALL,
                     PodRules.ALL,

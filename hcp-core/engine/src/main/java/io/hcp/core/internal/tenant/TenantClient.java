@@ -215,15 +215,16 @@ public final class TenantClient {
      * @param method the HTTP method; {@code PATCH} is a server-side apply
      * @param url where to
      * @param body JSON, or YAML for {@code PATCH}; empty for none
+     * @param headers those that differ from the defaults
      * @return the answer, whatever its status
      * @throws HcpException with kind {@code TENANT_API} if the API server does not answer
      */
-    public HttpResponse<String> exchange(String method, URI url, String body) {
-        HttpRequest request = HttpRequest.newBuilder(url)
+    public HttpResponse<String> exchange(String method, URI url, String body, Map<String, String> headers) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url)
                 .header("Content-Type", method.equals("PATCH") ? "application/apply-patch+yaml" : "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        return exchange(session(Authority.CLUSTER).client(), request);
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        headers.forEach(request::setHeader);
+        return exchange(session(Authority.CLUSTER).client(), request.build());
     }
 
     private static HttpResponse<String> exchange(HttpClient client, HttpRequest request) {

@@ -2,6 +2,7 @@ package io.hcp.core.internal.usage;
 
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.Set;
 
 /**
  * What one process of kube-apiserver says of itself, summed over resources. Counters count from its start.
@@ -17,6 +18,7 @@ import java.util.OptionalDouble;
  * @param cpuSeconds the processor time that the process has used
  * @param residentBytes the memory of the process
  * @param startSeconds when the process began, in seconds since 1970
+ * @param deprecatedApis what was requested, and is going to be removed
  */
 public record ApiMetrics(
         Map<String, Double> requests,
@@ -28,14 +30,16 @@ public record ApiMetrics(
         OptionalDouble datastoreBytes,
         double cpuSeconds,
         double residentBytes,
-        double startSeconds) {
+        double startSeconds,
+        Set<DeprecatedApi> deprecatedApis) {
     /** What a process says that has done nothing. */
     static final ApiMetrics NONE =
-            new ApiMetrics(Map.of(), 0, Map.of(), Histogram.EMPTY, 0, 0, OptionalDouble.empty(), 0, 0, 0);
+            new ApiMetrics(Map.of(), 0, Map.of(), Histogram.EMPTY, 0, 0, OptionalDouble.empty(), 0, 0, 0, Set.of());
 
     /** Copies the maps. */
     public ApiMetrics {
         requests = Map.copyOf(requests);
         latencies = Map.copyOf(latencies);
+        deprecatedApis = Set.copyOf(deprecatedApis);
     }
 }

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.usage;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -29,6 +30,7 @@ public final class ApiMetricsReader {
     private final Map<String, SortedMap<Double, Double>> latencies = new HashMap<>();
     private final SortedMap<Double, Double> datastore = new TreeMap<>();
     private final Map<String, Double> process = new HashMap<>();
+    private final Set<DeprecatedApi> deprecated = new HashSet<>();
     private int sums;
     private double clientRequests;
     private double inFlight;
@@ -52,6 +54,7 @@ public final class ApiMetricsReader {
             case "etcd_request_duration_seconds_bucket" -> bucket(datastore, MetricLine.after(name, line));
             case "apiserver_current_inflight_requests" ->
                 inFlight += MetricLine.after(name, line).value();
+            case "apiserver_requested_deprecated_apis" -> deprecated(MetricLine.after(name, line));
             case "apiserver_longrunning_requests" -> watch(MetricLine.after(name, line));
             case "apiserver_storage_size_bytes" ->
                 datastoreBytes = OptionalDouble.of(
@@ -73,6 +76,17 @@ public final class ApiMetricsReader {
         String verb = label(line, "verb");
         if (!ENDLESS_VERBS.contains(verb) && !ENDLESS_SUBRESOURCES.contains(label(line, "subresource"))) {
             bucket(latencies.computeIfAbsent(verb, key -> new TreeMap<>()), line);
+        }
+    }
+
+    private void deprecated(MetricLine line) {
+        String release = label(line, "removed_release");
+        String group = label(line, "group");
+        if (release.matches("1\\.\\d{1,3}") && line.value() > 0 && deprecated.size() < MOST_SUMS) {
+            deprecated.add(new DeprecatedApi(
+                    (group.isEmpty() ? "" : group + "/") + label(line, "version"),
+                    label(line, "resource"),
+                    Integer.parseInt(release.substring(2))));
         }
     }
 
@@ -122,6 +136,7 @@ public final class ApiMetricsReader {
                 datastoreBytes,
                 process.getOrDefault("process_cpu_seconds_total", 0.0),
                 process.getOrDefault("process_resident_memory_bytes", 0.0),
-                process.getOrDefault("process_start_time_seconds", 0.0));
+                process.getOrDefault("process_start_time_seconds", 0.0),
+                deprecated);
     }
 }

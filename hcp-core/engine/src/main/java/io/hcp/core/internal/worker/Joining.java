@@ -89,7 +89,7 @@ public record Joining(TenantControlPlane tenant, Release release, URI server) {
         return ranges.stream().map(Cidr::toString).collect(Collectors.joining(","));
     }
 
-    private static String base64(String text) {
+    static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -209,19 +209,24 @@ class BlueprintTest {
         Goldens.assertMatches(
                 BlueprintTest.class,
                 "encryption-exchanged",
-                StructuredFiles.encryption(Optional.of(encryption(EncryptionProvider.AESGCM, "configmaps")), both)
+                StructuredFiles.encryption(
+                                Optional.of(encryption(EncryptionProvider.AESGCM, "configmaps")),
+                                both,
+                                Optional.empty())
                         .template());
         Goldens.assertMatches(
                 BlueprintTest.class,
                 "encryption-given-up",
-                StructuredFiles.encryption(Optional.empty(), both).template());
+                StructuredFiles.encryption(Optional.empty(), both, Optional.empty())
+                        .template());
     }
 
     @Test
     void configFile_withSecrets_hasThemOnlyInItsText() {
         ConfigFile file = StructuredFiles.encryption(
                 Optional.of(encryption(EncryptionProvider.SECRETBOX)),
-                EncryptionState.NONE.with(Optional.of(encryption(EncryptionProvider.SECRETBOX))));
+                EncryptionState.NONE.with(Optional.of(encryption(EncryptionProvider.SECRETBOX))),
+                Optional.empty());
 
         assertThat(file.text(name -> "the key " + name)).contains("secret: 'the key secretbox-1'");
         assertThat(file.toString()).doesNotContain("the key");

@@ -42,7 +42,8 @@ class EncryptionStateTest {
                 state = state.with(wanted);
                 if (!state.keys().isEmpty()) {
                     check(
-                            StructuredFiles.encryption(wanted, state).template(),
+                            StructuredFiles.encryption(wanted, state, Optional.empty())
+                                    .template(),
                             state,
                             seed + " " + wanted + " " + state);
                 }

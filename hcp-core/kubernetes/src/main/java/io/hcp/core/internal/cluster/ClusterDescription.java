@@ -13,8 +13,10 @@ import io.hcp.core.internal.spec.SpecDefaults;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.ClusterRules;
+import io.hcp.core.internal.spec.rules.EncryptionRules;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Makes of what a user wrote what this backend carries out: checked, and with everything decided that no step decides.
@@ -36,6 +38,8 @@ record ClusterDescription(UnderCluster cluster, Found found, RandomGenerator ran
                 () -> known.isPresent()
                         ? AcceptedSpecs.of(found)
                         : snapshot.stream().map(AcceptedSpec::of).toList());
+        Stream.concat(known.stream(), snapshot.stream())
+                .forEach(stored -> EncryptionRules.requirePlugin(resolved, stored.encryption()));
         known.filter(before -> before.bootstrapped() || before.servedVersion().isPresent())
                 .ifPresent(before -> checkChange(before, resolved));
         return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));

@@ -9,17 +9,22 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.gateway.UnderCluster.Following;
 import io.hcp.core.internal.cluster.gateway.Watcher;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.request.ChangeRequests;
 import io.hcp.core.internal.cluster.request.Requests;
 import io.hcp.core.internal.gateway.Preemption;
 import io.hcp.core.internal.maintain.Follower;
 import io.hcp.core.internal.maintain.MaintainedBackend;
+import io.hcp.core.internal.maintain.MaintainedBackend.Membership;
+import io.hcp.core.internal.maintain.MaintainedBackend.RequestSubscription;
 import io.hcp.core.internal.maintain.RequestHandler;
 import io.hcp.core.internal.maintain.TenantSharding;
 import io.hcp.core.internal.sharing.SharedStores;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,7 +112,12 @@ final class ClusterMaintenance implements MaintainedBackend {
 
     @Override
     public RequestSubscription answer(RequestHandler calls, Executor workers) {
-        return new Requests(cluster, time, calls, new ProvidedSecrets(cluster, time), workers).begin()::close;
+        ChangeRequests changes = new ChangeRequests(
+                cluster,
+                time,
+                tenant -> new ClusterRotation(caches.apply(tenant), cluster, time),
+                tenant -> new ClusterUpgrade(caches.apply(tenant), cluster, time));
+        return new Requests(cluster, time, calls, changes, new ProvidedSecrets(cluster, time), workers).begin()::close;
     }
 
     @Override
@@ -133,7 +144,12 @@ final class ClusterMaintenance implements MaintainedBackend {
             boolean calm = phase.equals("Ready") || phase.equals("Blocked");
             return new ObjectState(
                     generation,
-                    !observed || !calm || object.isDeleting(),
+                    !observed
+                            || !calm
+                            || object.isDeleting()
+                            || UpgradeState.of(object)
+                                    .filter(UpgradeState::isUnderWay)
+                                    .isPresent(),
                     object.isDeleting(),
                     MemberReadiness.isReported(object),
                     MaintenancePause.of(object));
@@ -368,7 +384,11 @@ final class ClusterMaintenance implements MaintainedBackend {
                     .known()
                     .map(OwnObject::spec)
                     .filter(spec -> spec.networkProfile().address().isPresent())
-                    .flatMap(spec -> cache.files(spec).renewAt());
+                    .flatMap(spec -> Stream.of(
+                                    cache.files(spec).renewAt(),
+                                    new ClusterPlanning(cache, cluster, time).rotationDue())
+                            .flatMap(Optional::stream)
+                            .min(Comparator.naturalOrder()));
         }
 
         /** One that something is to be done with, or that is left alone, is visited another time. */

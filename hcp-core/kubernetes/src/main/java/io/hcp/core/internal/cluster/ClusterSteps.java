@@ -10,7 +10,9 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
 import io.hcp.core.internal.cluster.plan.DesiredObjects;
 import io.hcp.core.internal.cluster.plan.RenderRevisionUpgrade;
+import io.hcp.core.internal.cluster.plan.UpgradePath;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.rotation.TrustCheck;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.plan.PlannedWork;
 import io.hcp.core.internal.plan.WorkStep;
@@ -63,8 +65,21 @@ final class ClusterSteps {
 
     /** Does a step; returns what shows that it is done. */
     String carryOut(WorkStep work) {
-        cache.journal().carryingOut(approved.wanted());
         return switch ((ClusterTask) work.task()) {
+            case TRY_UPGRADE -> new UpgradeSteps(step).tryOut();
+            case UPGRADE -> new UpgradeSteps(step).upgrade(UpgradePath.version(work));
+            default -> carryOut((ClusterTask) work.task());
+        };
+    }
+
+    StepContext context() {
+        return step;
+    }
+
+    /** Does a step that leaves the tenant with the planned description. */
+    String carryOut(ClusterTask task) {
+        cache.journal().carryingOut(approved.wanted());
+        return switch (task) {
             case RECORD -> record(approved.wanted(), planned.from());
             case ADOPT_RULES -> adoptRules();
             case CREATE_AUTHORITIES -> credentials.createAuthorities(approved.spec());
@@ -84,6 +99,16 @@ final class ClusterSteps {
             case ENFORCE_QUOTA -> enforceQuota();
             case AWAIT_READY -> awaitReady();
             case APPLY_MANIFESTS -> new TenantManifests(cache, cluster, time).apply(approved.spec());
+            case BEGIN_ROTATION -> new RotationSteps(step).begin();
+            case DISTRIBUTE_TRUST -> new RotationSteps(step).distribute();
+            case CHECK_TRUST -> new RotationSteps(step).checkTrust();
+            case SWITCH_KEYS -> new RotationSteps(step).switchKeys();
+            case UPDATE_NODES -> new RotationSteps(step).updateNodes();
+            case FIND_USERS -> new RotationSteps(step).findUsers();
+            case RE_ENCRYPT -> new RotationSteps(step).reEncrypt();
+            case WITHDRAW_KEYS -> new RotationSteps(step).withdraw();
+            case CHECK_WITHDRAWAL -> new RotationSteps(step).checkWithdrawal();
+            case TRY_UPGRADE, UPGRADE -> throw new IllegalArgumentException(task + " changes the description");
             case MARK_DELETING -> deletion.mark();
             case STOP_CONTROL_PLANE -> deletion.stopControlPlane();
             case SNAPSHOT -> deletion.leaveSnapshot();
@@ -110,7 +135,7 @@ final class ClusterSteps {
     }
 
     private String markRestoring() {
-        String marked = restoring().record();
+        String marked = restoring().record(credentials);
         forgetNote();
         return marked;
     }
@@ -206,7 +231,7 @@ final class ClusterSteps {
     private String createKey() {
         TenantRecord found = approved.record();
         EncryptionState next = found.encryption().with(found.spec().kubernetes().encryptionAtRest());
-        next.keys().stream()
+        next.storedKeys().stream()
                 .filter(key -> !found.encryption().keys().contains(key))
                 .forEach(credentials::createKey);
         approved.edit(lease, record -> record.withEncryption(next));
@@ -288,6 +313,7 @@ final class ClusterSteps {
         objects.addAll(PublishedEndpoint.objects(tenant));
         objects.addAll(
                 ObjectRenderer.joining(tenant).objects(replicas.authorities().trustBundle(Authority.CLUSTER)));
+        objects.addAll(TrustCheck.withoutWithdrawn(replicas.authorities()));
         Addons addons = step.renderer().addons(approved.record());
         objects.addAll(addons.objects(approved.record().published()));
         cluster.pods().write(lease, pod.name(), replicas.authorities(), objects);

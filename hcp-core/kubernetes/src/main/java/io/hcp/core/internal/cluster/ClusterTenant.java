@@ -11,6 +11,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.Component;
+import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.KubeconfigRequest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
@@ -27,9 +28,7 @@ import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.plan.ClientEndpoint;
 import io.hcp.core.internal.cluster.plan.ClusterPlanner;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
-import io.hcp.core.internal.cluster.plan.DesiredObjects;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
-import io.hcp.core.internal.cluster.plan.RenderRevisionUpgrade;
 import io.hcp.core.internal.cluster.plan.ServiceState;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
@@ -40,6 +39,8 @@ import io.hcp.core.internal.engine.Ids;
 import io.hcp.core.internal.engine.PreparedWork;
 import io.hcp.core.internal.gateway.Journal;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.gateway.TenantRotation;
+import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.maintain.TenantSharding;
 import io.hcp.core.internal.plan.PlannedWork;
 import io.hcp.core.internal.plan.WorkStep;
@@ -59,7 +60,6 @@ import io.hcp.pki.TenantPki;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -72,7 +72,6 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -83,6 +82,7 @@ final class ClusterTenant implements BuiltInTenant {
     private final Time time;
     private final RandomGenerator random;
     private final Observation observation;
+    private final ClusterPlanning planning;
     private volatile Optional<OwnObject> found = Optional.empty();
 
     ClusterTenant(TenantCache cache, UnderCluster cluster, Time time, RandomGenerator random) {
@@ -91,6 +91,7 @@ final class ClusterTenant implements BuiltInTenant {
         this.time = time;
         this.random = random;
         this.observation = new Observation(cache, cluster);
+        this.planning = new ClusterPlanning(cache, cluster, time);
     }
 
     @Override
@@ -110,54 +111,7 @@ final class ClusterTenant implements BuiltInTenant {
 
     private PlannedWork plan(PlanKind kind, TenantControlPlane written, Found found) {
         TenantControlPlane wanted = new ClusterDescription(cluster, found, random).resolve(written);
-        return plan(kind, wanted, found, found.isChangedBy(wanted));
-    }
-
-    private PlannedWork plan(PlanKind kind, TenantControlPlane wanted, Found found, boolean isChange) {
-        long changes = cache.changes().count();
-        TenantManifests manifests = new TenantManifests(cache, cluster, time);
-        if (isChange) {
-            new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
-        }
-        manifests.requireAdded(wanted, found);
-        manifests.check(wanted);
-        TenantProbe visit = new TenantProbe(cache, cluster);
-        var unusedSize = visit.measure(wanted);
-        new EtcdCare(cache, cluster, time).look(wanted);
-        ObservedClusterTenant observed = observation.of(found, wanted);
-        cache.journal().silent(visit.silence());
-        if (observed.authorities() == ObservedClusterTenant.Authorities.ABSENT) {
-            new ProvidedSecrets(cluster, time).require(wanted);
-            Clock unused = new IssuingClock(cluster, time).require();
-        }
-        Optional<DesiredObjects> desired = desired(wanted, found, observed, isChange);
-        List<ClusterObject> objects = desired.map(DesiredObjects::all).orElse(List.of());
-        PlannedWork work = ClusterPlanner.apply(
-                kind, wanted, desired, observed.withAdmitted(cache.drift().between(objects, observed.live())));
-        cache.changes().planned(work.plan().digest(), changes);
-        return work;
-    }
-
-    private Optional<DesiredObjects> desired(
-            TenantControlPlane wanted, Found found, ObservedClusterTenant observed, boolean isChange) {
-        if (!new ClientEndpoint(wanted).isKnown() || observed.lost()) {
-            return Optional.empty();
-        }
-        ObjectRenderer renderer = new ObjectRenderer(cache.names(), found.own().map(OwnObject::object));
-        TenantRecord planned = TenantRecord.planned(wanted, observed.record());
-        Function<TenantRecord, DesiredObjects> rendering = tenant -> TunnelCertificate.marked(
-                renderer.desired(tenant, cache.stores().address(wanted)), wanted, found.secrets());
-        int least = RenderRevisionUpgrade.least(planned);
-        int revision = isChange
-                ? RenderRevisionUpgrade.next(
-                        planned,
-                        rendering,
-                        workload -> cache.drift()
-                                .isExchanged(
-                                        workload,
-                                        Optional.ofNullable(observed.live().get(workload.id()))))
-                : planned.renderRevision();
-        return Optional.of(rendering.apply(planned.withRenderRevision(Math.max(least, revision))));
+        return planning.plan(kind, wanted, found, found.isChangedBy(wanted), planning.requested(kind, found));
     }
 
     @Override
@@ -178,7 +132,12 @@ final class ClusterTenant implements BuiltInTenant {
             Found all = observation.find();
             planned = all.own()
                     .filter(own -> !all.hasMoreMembers(own.spec()))
-                    .map(own -> plan(PlanKind.RECONCILE, own.spec(), all, false)) // rules are for what is new
+                    .map(own -> planning.plan(
+                            PlanKind.RECONCILE,
+                            own.spec(),
+                            all,
+                            false,
+                            planning.requested(PlanKind.RECONCILE, all))) // rules are for what is new
                     .filter(work -> work.plan().obstacles().isEmpty())
                     .filter(work -> work.steps().stream().anyMatch(ClusterTenant::isChange));
             planned.ifPresent(work -> cache.changes().add()); // the work may remove the reason of the refusal
@@ -245,6 +204,10 @@ final class ClusterTenant implements BuiltInTenant {
                 .resolve(
                         new Snapshots(cache, cluster, time, random).wanted(restoration, all),
                         Optional.of(restoration.head().tenant()));
+        wanted.controlPlane()
+                .kmsPlugin()
+                .flatMap(KmsPlugin::secretName)
+                .ifPresent(new ProvidedSecrets(cluster, time)::requireForPlugin);
         StorePart.requireFits(
                 cache.stores(), wanted, restoration, all.own().isEmpty(), cluster.serverTime(time.instant()));
         Found running = all.own().isEmpty() ? all : observation.withWorkloadsOfPods(all);
@@ -277,6 +240,8 @@ final class ClusterTenant implements BuiltInTenant {
     public void adopt(Lease lease) {
         new CertificateStatus(cache, cluster, time).tell(lease);
         new ApiReach(cache, cluster).tell(lease, time);
+        new RotationRecord(cache, cluster, time).tell(lease);
+        new ClusterUpgrade(cache, cluster, time).recordEnd(lease);
         new MemberReadiness(cache, cluster, time).update(lease);
     }
 
@@ -300,6 +265,16 @@ final class ClusterTenant implements BuiltInTenant {
     @Override
     public void rest() {
         cache.rest();
+    }
+
+    @Override
+    public TenantRotation rotation() {
+        return new ClusterRotation(cache, cluster, time);
+    }
+
+    @Override
+    public TenantUpgrade upgrade() {
+        return new ClusterUpgrade(cache, cluster, time);
     }
 
     @Override
@@ -353,6 +328,7 @@ final class ClusterTenant implements BuiltInTenant {
                                 StatusConditions.told(own.object(), Condition.DATASTORE_MEMBERS_READY),
                                 MetricsServerCondition.of(own.object()),
                                 StatusConditions.told(own.object(), Condition.MANIFESTS_APPLIED),
+                                StatusConditions.told(own.object(), Condition.KEYS_ROTATED),
                                 StatusConditions.told(own.object(), Condition.API_REACHABLE))
                         .flatMap(Optional::stream)
                         .toList(),

@@ -16,6 +16,7 @@ import io.hcp.core.internal.cluster.pki.PresentLeaves;
 import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.plan.ClientEndpoint;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
+import io.hcp.core.internal.cluster.record.RotationText;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.render.SecretObjects;
 import io.hcp.core.internal.cluster.render.TenantObjects;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Makes authorities, keys and certificates. What cannot be made anew is created and never written over. */
 final class Credentials {
@@ -116,17 +118,41 @@ final class Credentials {
         draw(made, cache.names().serviceAccountKey(), text(files, "pki/sa.pub"), text(files, "pki/sa.key"));
         nameStore(made, tenant);
         markServed(made, true);
+        takeOverGenerations(made, files);
         made.values().forEach(this::create);
-        agreedKeys()
+        takeOverKeys(agreedKeys(), files);
+        return "Secrets " + String.join(", ", made.keySet());
+    }
+
+    /** They are created first, since the first generations alone would sign. */
+    private void takeOverGenerations(Map<String, ClusterObject> made, SortedMap<String, Octets> files) {
+        Map<String, String> texts = new TreeMap<>();
+        files.forEach((file, content) -> texts.put(file.replaceFirst("^pki/", ""), content.text()));
+        texts.keySet().removeIf(path -> !SecretTexts.isOfGenerations(path));
+        if (!texts.isEmpty()) {
+            String number = RotationText.read(texts.getOrDefault(SecretTexts.ROTATION, ""))
+                    .map(state -> String.valueOf(state.number()))
+                    .orElse("1");
+            create(Models.tree(secrets().generations(texts)));
+            made.computeIfPresent(
+                    cache.names().authority(Authority.CLUSTER),
+                    (name, secret) -> secret.with(number, "metadata", "annotations", SecretTexts.ROTATED));
+        }
+    }
+
+    /** Creates the Secrets of those encryption keys that have none, as a snapshot has them. */
+    void takeOverKeys(List<String> keys, SortedMap<String, Octets> files) {
+        keys.stream()
+                .filter(key ->
+                        cache.live("Secret " + cache.names().encryptionKey(key)).isEmpty())
                 .forEach(key -> create(
                         Models.tree(secrets().encryptionKey(key, text(files, SecretTexts.encryptionFile(key))))));
-        return "Secrets " + String.join(", ", made.keySet());
     }
 
     private List<String> agreedKeys() {
         return cache.resource()
                 .known()
-                .map(own -> own.record().encryption().keys())
+                .map(own -> own.record().encryption().storedKeys())
                 .orElse(List.of());
     }
 

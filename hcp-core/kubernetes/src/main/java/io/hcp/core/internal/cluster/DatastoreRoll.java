@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Exchanges the members of etcd one by one, each only while all others are there and ready, so that there is a quorum
@@ -32,6 +34,8 @@ final class DatastoreRoll {
 
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
+
+    private static final Logger LOG = LoggerFactory.getLogger(DatastoreRoll.class);
 
     private final TenantCache cache;
     private final UnderCluster cluster;
@@ -70,8 +74,27 @@ final class DatastoreRoll {
             } else if (missed.isPresent()) {
                 awaitReady(missed.get(), set, Members::isReady);
             } else {
-                evict(stale.get(stale.size() - 1), set);
+                evict(next(stale), set);
             }
+        }
+    }
+
+    /** The leader goes last: writes can be dropped at each change of the leader, and so there is only one. */
+    private ClusterObject next(List<ClusterObject> stale) {
+        ClusterObject last = stale.get(stale.size() - 1);
+        return stale.size() > 1 && isLeader(last) ? stale.get(stale.size() - 2) : last;
+    }
+
+    private boolean isLeader(ClusterObject member) {
+        try {
+            return new TenantEtcd(cache, cluster, time)
+                    .look(
+                            List.of(member),
+                            (etcd, endpoints) ->
+                                    etcd.cluster().status(endpoints.get(0)).isLeader());
+        } catch (HcpException e) {
+            LOG.debug("whether {} leads is not known", member, e); // as without a connector
+            return false;
         }
     }
 

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.render.ImageTrialObject;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import java.util.List;
@@ -169,7 +170,8 @@ final class Diagnosis {
                     "%s in pod %s needed more memory than its limit".formatted(name, pod.name()),
                     "raise resources.limits.memory of " + name + " in the description"));
         }
-        if (container.number("restartCount") < SHORT) {
+        // Those of an image trial are meant to end.
+        if (container.number("restartCount") < SHORT || name.startsWith(ImageTrialObject.TRIED)) {
             return Optional.empty();
         }
         return Optional.of(new Finding(

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.render.ImageTrialObject;
+import io.hcp.core.internal.cluster.render.ImageTrialObject.Size;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.gateway.Lease;
@@ -84,7 +85,7 @@ final class ImageTrial {
             Optional<String> node = member.text("spec", "nodeName");
             changes |= !images.isEmpty();
             if (!images.isEmpty() && nodes.add(node.orElse(""))) {
-                pull(next, images, node);
+                pull(next, images, node, Size.SMALL);
             }
         }
         clean();
@@ -116,7 +117,7 @@ final class ImageTrial {
         Set<String> images = images(next);
         running().forEach(member -> images.removeAll(images(member)));
         if (!images.isEmpty()) {
-            pull(next, images, Optional.empty());
+            pull(next, images, Optional.empty(), Size.SMALL);
         }
         clean();
     }
@@ -128,7 +129,14 @@ final class ImageTrial {
                 .map(live -> new ClusterObject(Kind.POD, live.object("spec", "template")))
                 .map(template -> without(images(next), template))
                 .filter(changed -> !changed.isEmpty());
-        images.ifPresent(changed -> pull(next, changed, Optional.empty()));
+        images.ifPresent(changed -> pull(next, changed, Optional.empty(), Size.SMALL));
+        clean();
+    }
+
+    /** Pulls all that a replica runs, and so finds out whether there is room for one more. */
+    void tryReplica(TenantObjects objects) {
+        PodTemplateSpec next = objects.controlPlane().deployment().getSpec().getTemplate();
+        pull(next, images(next), Optional.empty(), Size.OF_TEMPLATE);
         clean();
     }
 
@@ -172,7 +180,7 @@ final class ImageTrial {
         return images;
     }
 
-    private void pull(PodTemplateSpec next, Set<String> images, Optional<String> node) {
+    private void pull(PodTemplateSpec next, Set<String> images, Optional<String> node, Size size) {
         String tenant = cache.names().tenant();
         List<String> causes =
                 new ArrayList<>(images.stream().map(MISSING::formatted).toList());
@@ -181,11 +189,11 @@ final class ImageTrial {
         images.forEach(image -> all.add(NOT_READY.formatted(image)));
         Optional<Finding> paused = pauses ? cache.failedChanges().pause(tenant, all) : Optional.empty();
         paused.ifPresent(this::fail);
-        Optional<Finding> problem = attempt(next, images, node);
+        Optional<Finding> problem = attempt(next, images, node, size);
         if (node.isPresent()
                 && problem.filter(found -> found.reason().equals(Diagnosis.NOT_SCHEDULED))
                         .isPresent()) {
-            problem = attempt(next, images, Optional.empty()); // the registry is the same for all nodes
+            problem = attempt(next, images, Optional.empty(), size); // the registry is the same for all nodes
         }
         if (problem.isEmpty()) {
             cache.failedChanges().succeeded(causes);
@@ -216,10 +224,10 @@ final class ImageTrial {
     }
 
     /** Returns what keeps the images from being pulled. */
-    private Optional<Finding> attempt(PodTemplateSpec next, Set<String> images, Optional<String> node) {
+    private Optional<Finding> attempt(PodTemplateSpec next, Set<String> images, Optional<String> node, Size size) {
         ObjectMetadata frame =
                 new ObjectRenderer(cache.names(), cache.resource().known().map(OwnObject::object)).frame();
-        ClusterObject drawn = ObjectRenderer.drawn(new ImageTrialObject(frame).deployment(next, images, node));
+        ClusterObject drawn = ObjectRenderer.drawn(new ImageTrialObject(frame).deployment(next, images, node, size));
         StepActivity.show("waiting for a pod that pulls " + String.join(", ", images));
         return new TrialPod(cluster, time, waiting -> cache.journal().note(facts -> facts.withWaiting(waiting)))
                 .await(drawn, applying::apply);

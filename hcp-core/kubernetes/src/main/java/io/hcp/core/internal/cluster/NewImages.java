@@ -1,7 +1,9 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.api.plan.PlanKind;
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
+import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.function.Supplier;
 
@@ -34,6 +36,15 @@ record NewImages(StepContext step) {
         trial().pullForNewMembers(step.objects());
     }
 
+    /** Pulls all images of a later version, those of replicas by a pod that needs as much room as a replica. */
+    void beforeUpgrade(TenantObjects later) {
+        ImageTrial trial = trial(false);
+        trial.tryReplica(later);
+        if (PodTopology.members(later.tenant()) > 0) {
+            trial.pullForMembers(later);
+        }
+    }
+
     /** Removes what an interrupted operation has left. */
     void clean() {
         trial().clean();
@@ -47,8 +58,11 @@ record NewImages(StepContext step) {
     }
 
     private ImageTrial trial() {
+        return trial(step.planned().plan().kind() == PlanKind.RECONCILE); // a call of a user is always tried
+    }
+
+    private ImageTrial trial(boolean pauses) {
         TenantRecord tenant = step.approved().record();
-        boolean pauses = step.planned().plan().kind() == PlanKind.RECONCILE; // a call of a user is always tried
         return new ImageTrial(step.cache(), step.cluster(), step.time(), step.lease(), step.applying(), tenant, pauses);
     }
 }

@@ -321,7 +321,7 @@ final class Observation {
     }
 
     private static List<String> damagedKeys(SecretTexts secrets, TenantRecord record) {
-        return record.encryption().keys().stream()
+        return record.encryption().storedKeys().stream()
                 .filter(key -> secrets.encryptionKey(key).isEmpty())
                 .toList();
     }
@@ -333,7 +333,7 @@ final class Observation {
         try {
             PodFiles files = cache.files(found.secrets(), wanted);
             List<String> outdated = cache.outdated(files);
-            boolean keyToCome = planned.encryption().keys().stream()
+            boolean keyToCome = planned.encryption().storedKeys().stream()
                     .anyMatch(key -> found.secrets().encryptionKey(key).isEmpty());
             if (!outdated.isEmpty() || keyToCome) {
                 return new Files(Optional.empty(), outdated, keyToCome ? List.of("encryption") : List.of());

@@ -77,7 +77,7 @@ record Replicas(TenantCache cache, UnderCluster cluster) {
         return cache.authorities(secrets());
     }
 
-    /** The authorities of a tenant never change: those that were read once are enough. */
+    /** The cache notices a rotation, but not the creation of authorities. */
     private SecretTexts secrets() {
         SecretTexts known = cache.secrets();
         return Observation.authoritiesOf(known) == Authorities.PRESENT ? known : cache.readSecrets();

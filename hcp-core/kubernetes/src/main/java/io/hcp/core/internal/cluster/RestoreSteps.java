@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.DesiredObjects;
@@ -50,12 +51,16 @@ final class RestoreSteps {
     }
 
     /** From the first record on, one that is restored says so. */
-    String record() {
+    String record(Credentials credentials) {
         TenantControlPlane wanted = approved.wanted();
         boolean isNew = planned.from().isEmpty();
         TenantRecord fresh = TenantRecord.planned(wanted, planned.from());
+        if (cache.secrets().isRotated()) {
+            credentials.takeOverKeys(
+                    encryption().storedKeys(), restoration.head().secrets());
+        }
         if (cache.resource().present().isEmpty()) {
-            cache.create(lease, restoration.begun(fresh, isNew));
+            cache.create(lease, begun(fresh, isNew));
         } else {
             cache.resource().edit(lease, object -> {
                 OwnObject found = new OwnObject(object);
@@ -64,7 +69,7 @@ final class RestoreSteps {
                 }
                 return OwnObject.with(
                         object,
-                        restoration.begun(
+                        begun(
                                 isNew
                                         ? fresh
                                         : found.record(cache.clusterAuthority()).withSpec(wanted),
@@ -73,6 +78,16 @@ final class RestoreSteps {
         }
         cache.stores().tenants().enter(lease, wanted);
         return "restoring " + restoration.head().id();
+    }
+
+    /** Keys that were withdrawn since the snapshot read its objects, until the next rotation. */
+    private TenantRecord begun(TenantRecord next, boolean isNew) {
+        TenantRecord begun = restoration.begun(next, isNew);
+        return begun.withEncryption(begun.encryption().reading(encryption()));
+    }
+
+    private EncryptionState encryption() {
+        return restoration.head().tenant().encryption();
     }
 
     String takeOver(Credentials credentials) {

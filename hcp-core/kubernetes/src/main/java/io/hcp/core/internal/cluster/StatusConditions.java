@@ -60,7 +60,8 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
                 Condition.WITHIN_QUOTA,
                 Condition.DATASTORE_HAS_SPACE,
                 Condition.DATASTORE_MEMBERS_READY,
-                Condition.API_REACHABLE));
+                Condition.API_REACHABLE,
+                Condition.KEYS_ROTATED));
         if (stalled || !object.objects("spec", "addons", "manifests").isEmpty()) {
             types.add(Condition.MANIFESTS_APPLIED);
         }

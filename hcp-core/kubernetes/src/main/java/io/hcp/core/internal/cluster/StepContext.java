@@ -54,7 +54,7 @@ record StepContext(
     }
 
     DesiredObjects desired(TenantRecord tenant) {
-        return TunnelCertificate.marked(
+        return KeyAnnotations.added(
                 cache.desired(tenant, cache.stores().address(tenant.spec())), tenant.spec(), cache.secrets());
     }
 

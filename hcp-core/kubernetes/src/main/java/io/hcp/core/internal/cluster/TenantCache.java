@@ -61,6 +61,9 @@ final class TenantCache {
     private Optional<String> owner = Optional.empty();
     private boolean forgotten;
 
+    /** What the tenant's own object said of its keys before the Secrets were read. */
+    private Optional<String> keys = Optional.empty();
+
     TenantCache(String tenant, UnderCluster cluster, Time time, RenewalPolicy renewal, FailedChanges failedChanges) {
         this.names = new TenantNames(cluster.namespace(), tenant);
         this.cluster = cluster;
@@ -147,20 +150,26 @@ final class TenantCache {
     /** Reads the tenant's Secrets anew. */
     SecretTexts readSecrets() {
         forgetOthers();
+        Optional<String> before = presentKeys();
         var found = cluster.objects().list(Kind.SECRET, labels());
         synchronized (this) {
             forgotten = false;
+            keys = before;
             secrets.clear();
             found.forEach(secret -> secrets.put(secret.name(), secret));
             return new SecretTexts(names, secrets);
         }
     }
 
-    /** Returns the Secrets as they were read or stored last. */
+    private Optional<String> presentKeys() {
+        return resource.seen().flatMap(own -> own.annotation(OwnObject.KEYS));
+    }
+
+    /** Returns the Secrets as they were read or stored last; reads them if the tenant's own object tells of a rotation since. */
     SecretTexts secrets() {
         forgetOthers();
         synchronized (this) {
-            if (!forgotten) {
+            if (!forgotten && keys.equals(presentKeys())) {
                 return new SecretTexts(names, secrets);
             }
         }

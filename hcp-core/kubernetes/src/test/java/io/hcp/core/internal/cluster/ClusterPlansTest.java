@@ -22,6 +22,7 @@ import io.hcp.core.internal.cluster.plan.ClusterPlanner;
 import io.hcp.core.internal.cluster.plan.DesiredObjects;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant.Authorities;
+import io.hcp.core.internal.cluster.plan.RequestedChanges;
 import io.hcp.core.internal.cluster.plan.TenantContent;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.Served;
@@ -117,7 +118,8 @@ class ClusterPlansTest {
                         PlanKind.APPLY,
                         wanted,
                         Optional.of(DRAWINGS.desired(TenantRecord.planned(wanted, observed.record()), store(wanted))),
-                        observed)
+                        observed,
+                        RequestedChanges.NONE)
                 .plan();
     }
 
@@ -136,7 +138,12 @@ class ClusterPlansTest {
                 ACME.withNetworkProfile(ACME.networkProfile().withAddress(Optional.empty()));
         assertGolden(
                 "new",
-                ClusterPlanner.apply(PlanKind.APPLY, unexposed, Optional.empty(), observed(Optional.empty(), Map.of()))
+                ClusterPlanner.apply(
+                                PlanKind.APPLY,
+                                unexposed,
+                                Optional.empty(),
+                                observed(Optional.empty(), Map.of()),
+                                RequestedChanges.NONE)
                         .plan());
     }
 

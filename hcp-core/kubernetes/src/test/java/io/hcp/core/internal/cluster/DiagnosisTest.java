@@ -123,6 +123,14 @@ class DiagnosisTest {
     }
 
     @Test
+    void cause_containerOfAnImageTrialEnds_isNone() {
+        ClusterObject trial = withContainer(
+                pod("acme.image-trial-0", Map.of("type", "Ready", "status", "False")),
+                Map.of("name", "try-kine", "restartCount", 3));
+        assertThat(Diagnosis.cause(trial)).isEmpty();
+    }
+
+    @Test
     void of_podThatItsNodeEvicted_isPassedOver() {
         ClusterObject evicted = withContainer(
                         pod("acme-0", Map.of("type", "Ready", "status", "False")),

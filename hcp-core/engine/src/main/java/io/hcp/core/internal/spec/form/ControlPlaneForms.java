@@ -4,6 +4,7 @@ import io.hcp.api.model.ComponentProfile;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.EtcdProfile;
+import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.SidecarProfile;
 import java.util.List;
 
@@ -35,6 +36,41 @@ final class ControlPlaneForms {
                     PodForms.RESOURCES,
                     SidecarProfile::resources,
                     (b, resources) -> b.resources(resources))));
+
+    static final ObjectForm<KmsPlugin, KmsPlugin.Builder> KMS_PLUGIN = new ObjectForm<>(
+            KmsPlugin::builder,
+            KmsPlugin.Builder::build,
+            List.of(
+                    Field.required(
+                            "image",
+                            "The whole name of the image.",
+                            Codecs.TEXT,
+                            KmsPlugin::image,
+                            (b, image) -> b.image(image)),
+                    Field.many(
+                            "args",
+                            "The arguments of its entrypoint; no secrets.",
+                            CollectionCodecs.list(Codecs.TEXT),
+                            KmsPlugin::args,
+                            (b, args) -> b.args(args)),
+                    Field.required(
+                            "socket",
+                            "The absolute path of the socket on which it listens, for example /dev/shm/kms.sock.",
+                            Codecs.TEXT,
+                            KmsPlugin::socket,
+                            (b, socket) -> b.socket(socket)),
+                    Field.optional(
+                            "secretName",
+                            "A Secret of type hcp.io/kms whose entries become environment variables.",
+                            Codecs.text(Schema.subdomain()),
+                            KmsPlugin::secretName,
+                            (b, name) -> b.secretName(name)),
+                    Field.group(
+                            "resources",
+                            "CPU and memory; default small requests.",
+                            PodForms.RESOURCES,
+                            KmsPlugin::resources,
+                            (b, amounts) -> b.resources(amounts))));
 
     static final ObjectForm<ControlPlaneProfile, ControlPlaneProfile.Builder> CONTROL_PLANE = new ObjectForm<>(
             ControlPlaneProfile::builder,
@@ -76,6 +112,12 @@ final class ControlPlaneForms {
                             SIDECAR,
                             ControlPlaneProfile::konnectivityServer,
                             (b, p) -> b.konnectivityServer(p)),
+                    Field.optional(
+                            "kmsPlugin",
+                            "The KMS v2 plugin for encryptionAtRest.provider kms, beside each API server.",
+                            KMS_PLUGIN,
+                            ControlPlaneProfile::kmsPlugin,
+                            (b, p) -> b.kmsPlugin(p)),
                     Field.group(
                             "pods",
                             "Where the pods run, and what is written on them; they are spread over nodes without being told.",

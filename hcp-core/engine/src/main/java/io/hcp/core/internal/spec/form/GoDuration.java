@@ -77,7 +77,7 @@ public final class GoDuration {
      * @param duration any duration
      * @return for example {@code 1h0m0s}
      */
-    static String format(Duration duration) {
+    public static String format(Duration duration) {
         if (duration.isNegative()) {
             return "-" + format(duration.negated());
         }

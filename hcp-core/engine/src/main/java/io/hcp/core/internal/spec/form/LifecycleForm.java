@@ -2,10 +2,42 @@ package io.hcp.core.internal.spec.form;
 
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.LifecycleProfile;
+import io.hcp.api.model.MaintenanceWindow;
+import io.hcp.core.internal.spec.MaintenanceTimes;
+import java.time.DayOfWeek;
 import java.util.List;
 
 /** The fields of {@code lifecycle}. */
 final class LifecycleForm {
+    static final ObjectForm<MaintenanceWindow, MaintenanceWindow.Builder> WINDOW = new ObjectForm<>(
+            MaintenanceWindow::builder,
+            MaintenanceWindow.Builder::build,
+            List.of(
+                    Field.many(
+                            "days",
+                            "On which days it opens; default all.",
+                            CollectionCodecs.set(Codecs.oneOf(DayOfWeek.values())),
+                            MaintenanceWindow::days,
+                            (b, days) -> b.days(days)),
+                    Field.required(
+                            "start",
+                            "When it opens, for example 02:00.",
+                            Codecs.text(Schema.text(MaintenanceTimes.START, 5)),
+                            MaintenanceWindow::start,
+                            (b, start) -> b.start(start)),
+                    Field.required(
+                            "duration",
+                            "How long it is open: 30m to 24h.",
+                            Codecs.DURATION.limited(time -> time.between("30m", "24h")),
+                            MaintenanceWindow::duration,
+                            (b, time) -> b.duration(time)),
+                    Field.optional(
+                            "timeZone",
+                            "The IANA time zone, for example Europe/Berlin; default UTC.",
+                            Codecs.TEXT,
+                            MaintenanceWindow::timeZone,
+                            (b, zone) -> b.timeZone(zone))));
+
     static final ObjectForm<LifecycleProfile, LifecycleProfile.Builder> LIFECYCLE = new ObjectForm<>(
             LifecycleProfile::builder,
             LifecycleProfile.Builder::build,
@@ -21,7 +53,13 @@ final class LifecycleForm {
                             "The age recipient that the last snapshot is encrypted for; needed with deletionPolicy Snapshot.",
                             Codecs.TEXT,
                             LifecycleProfile::snapshotRecipient,
-                            (b, recipient) -> b.snapshotRecipient(recipient))));
+                            (b, recipient) -> b.snapshotRecipient(recipient)),
+                    Field.optional(
+                            "maintenanceWindow",
+                            "When requested upgrades, and rotations by policy, may begin; default always.",
+                            WINDOW,
+                            LifecycleProfile::maintenanceWindow,
+                            (b, window) -> b.maintenanceWindow(window))));
 
     private LifecycleForm() {}
 }

@@ -20,10 +20,12 @@ import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.ExtraMapping;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.JwtIssuer;
+import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.KubeconfigRequest;
 import io.hcp.api.model.KubernetesProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.LifecycleProfile;
+import io.hcp.api.model.MaintenanceWindow;
 import io.hcp.api.model.ManifestSource;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.PkiProfile;
@@ -33,6 +35,8 @@ import io.hcp.api.model.ProvidedAuthorities;
 import io.hcp.api.model.Quantity;
 import io.hcp.api.model.RegistrySettings;
 import io.hcp.api.model.ResourceProfile;
+import io.hcp.api.model.Rotation;
+import io.hcp.api.model.RotationPolicy;
 import io.hcp.api.model.SharedEtcd;
 import io.hcp.api.model.SharedPostgresql;
 import io.hcp.api.model.SidecarProfile;
@@ -40,6 +44,7 @@ import io.hcp.api.model.StorageProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.TokenRule;
 import io.hcp.api.model.Toleration;
+import io.hcp.api.model.Upgrade;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,10 +98,12 @@ public final class ModelForms {
             entry(ExtraMapping.class, AuthenticationForm.EXTRA),
             entry(IpAddress.class, Codecs.ADDRESS),
             entry(JwtIssuer.class, AuthenticationForm.JWT),
+            entry(KmsPlugin.class, ControlPlaneForms.KMS_PLUGIN),
             entry(KubeconfigRequest.class, KUBECONFIG),
             entry(KubernetesProfile.class, KubernetesForm.KUBERNETES),
             entry(KubernetesVersion.class, Codecs.VERSION),
             entry(LifecycleProfile.class, LifecycleForm.LIFECYCLE),
+            entry(MaintenanceWindow.class, LifecycleForm.WINDOW),
             entry(NetworkProfile.class, NetworkForm.NETWORK),
             entry(PkiProfile.class, PkiForm.PKI),
             entry(PodProfile.class, PodForms.PODS),
@@ -105,12 +112,15 @@ public final class ModelForms {
             entry(Quantity.class, Codecs.QUANTITY),
             entry(RegistrySettings.class, PodForms.REGISTRY),
             entry(ResourceProfile.class, PodForms.RESOURCES),
+            entry(Rotation.class, RotationForms.ROTATION),
+            entry(RotationPolicy.class, RotationForms.POLICY),
             entry(SharedEtcd.class, DataStoreForm.ETCD),
             entry(SharedPostgresql.class, DataStoreForm.POSTGRESQL),
             entry(SidecarProfile.class, ControlPlaneForms.SIDECAR),
             entry(StorageProfile.class, PodForms.STORAGE),
             entry(TokenRule.class, AuthenticationForm.CLAIM_RULE),
-            entry(Toleration.class, PodForms.TOLERATION));
+            entry(Toleration.class, PodForms.TOLERATION),
+            entry(Upgrade.class, UpgradeForm.UPGRADE));
 
     private ModelForms() {}
 

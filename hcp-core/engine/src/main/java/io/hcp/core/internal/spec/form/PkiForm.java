@@ -58,7 +58,13 @@ final class PkiForm {
                                     "Authorities that the user brings, as Secrets of type kubernetes.io/tls.",
                                     AUTHORITIES,
                                     PkiProfile::authorities,
-                                    (b, a) -> b.authorities(a))))
+                                    (b, a) -> b.authorities(a)),
+                            Field.optional(
+                                    "rotation",
+                                    "When keys are replaced without a request; default never.",
+                                    RotationForms.POLICY,
+                                    PkiProfile::rotation,
+                                    (b, policy) -> b.rotation(policy))))
             .limited(PkiForm::outlived);
 
     private PkiForm() {}

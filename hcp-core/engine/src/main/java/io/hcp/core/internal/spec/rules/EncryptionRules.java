@@ -1,7 +1,11 @@
 package io.hcp.core.internal.spec.rules;
 
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptedResource;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.spec.form.Problems;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +17,16 @@ import java.util.regex.Pattern;
 /** Rules of what is encrypted at rest, as kube-apiserver has them in {@code ValidateEncryptionConfiguration}. */
 public final class EncryptionRules {
     /** The rules. */
-    public static final List<Rule> ALL = List.of(EncryptionRules::resources);
+    public static final List<Rule> ALL = List.of(EncryptionRules::resources, EncryptionRules::plugin);
+
+    private static final String PLUGIN = "spec.controlPlane.kmsPlugin";
+
+    /** In a directory, which both containers mount; at most as long as the address of a Unix socket. */
+    private static final Pattern SOCKET = Pattern.compile("(?=.{1,100}$)(/\\w[-\\w.]*){2,}");
+
+    /** A volume there would hide what the API server needs. */
+    private static final Pattern TAKEN =
+            Pattern.compile("/(?:(?:bin|etc|lib|proc|sys|usr|run/hcp)/.*|dev/(?!shm/[^/]+$).*|(?:var|run)/[^/]+)");
 
     private static final String PATH = "spec.kubernetes.encryptionAtRest.resources";
     private static final String ANY = "*";
@@ -79,5 +92,58 @@ public final class EncryptionRules {
 
     private static void invalid(String resource, String remedy, Problems problems) {
         problems.add("EncryptionResourceInvalid", PATH, resource, remedy);
+    }
+
+    private static void plugin(TenantControlPlane tenant, Problems problems) {
+        boolean wanted = tenant.kubernetes()
+                .encryptionAtRest()
+                .filter(encryption -> encryption.provider() == EncryptionProvider.KMS)
+                .isPresent();
+        if (wanted && tenant.controlPlane().kmsPlugin().isEmpty()) {
+            problems.add(
+                    "KmsPluginMissing",
+                    PLUGIN,
+                    "(none)",
+                    "describe the plugin by image and socket, or use another provider");
+        }
+        tenant.controlPlane().kmsPlugin().ifPresent(plugin -> {
+            if (!plugin.image().matches("\\S+")) {
+                problems.add(
+                        "ImageInvalid",
+                        PLUGIN + ".image",
+                        plugin.image(),
+                        "write the name of an image, without blanks");
+            }
+            if (!SOCKET.matcher(plugin.socket()).matches()
+                    || TAKEN.matcher(plugin.socket()).matches()) {
+                problems.add(
+                        "SocketInvalid",
+                        PLUGIN + ".socket",
+                        plugin.socket(),
+                        "use a path of at most 100 characters in /dev/shm or in a directory of its own, for example /var/run/kms/kms.sock");
+            }
+            plugin.secretName()
+                    .filter(name -> !Names.isSubdomain(name))
+                    .ifPresent(name -> problems.add(
+                            "SecretNameInvalid", PLUGIN + ".secretName", name, "use the name of a Secret"));
+        });
+    }
+
+    /**
+     * Checks that a description keeps the plugin without which stored objects cannot be read.
+     *
+     * @param tenant the description
+     * @param stored what the tenant's objects are or were encrypted with
+     * @throws InvalidSpecException if it does not
+     */
+    public static void requirePlugin(TenantControlPlane tenant, EncryptionState stored) {
+        if (stored.usesKms() && tenant.controlPlane().kmsPlugin().isEmpty()) {
+            throw new InvalidSpecException(
+                    Problem.of(
+                            "KmsPluginMissing",
+                            PLUGIN,
+                            "(none)",
+                            "describe the plugin: stored objects are encrypted with it. It can go after a rotation of EncryptionKeys with another provider"));
+        }
     }
 }

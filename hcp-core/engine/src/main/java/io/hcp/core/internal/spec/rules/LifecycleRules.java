@@ -3,15 +3,18 @@ package io.hcp.core.internal.spec.rules;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.MaintenanceTimes;
 import io.hcp.core.internal.spec.form.Problems;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
 /** Rules of what becomes of a tenant: what is missing for its last snapshot must not be found out when it is deleted. */
 public final class LifecycleRules {
     /** The rules. */
-    public static final List<Rule> ALL = List.of(LifecycleRules::recipient);
+    public static final List<Rule> ALL = List.of(LifecycleRules::recipient, LifecycleRules::window);
 
     private static final String PATH = "spec.lifecycle.snapshotRecipient";
 
@@ -42,5 +45,25 @@ public final class LifecycleRules {
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             problems.add("RecipientInvalid", path, recipient, "use a recipient of age, which begins with age1");
         }
+    }
+
+    private static void window(TenantControlPlane tenant, Problems problems) {
+        tenant.lifecycle().maintenanceWindow().ifPresent(window -> {
+            String path = "spec.lifecycle.maintenanceWindow.";
+            if (!window.start().matches(MaintenanceTimes.START)) {
+                problems.add(
+                        "TimeInvalid", path + "start", window.start(), "write hours and minutes, for example 02:00");
+            }
+            if (window.duration().toMinutes() < 30 || window.duration().compareTo(Duration.ofDays(1)) > 0) {
+                problems.add("DurationOutOfRange", path + "duration", window.duration(), "use 30m to 24h");
+            }
+            window.timeZone()
+                    .filter(zone -> !ZoneId.getAvailableZoneIds().contains(zone))
+                    .ifPresent(zone -> problems.add(
+                            "TimeZoneUnknown",
+                            path + "timeZone",
+                            zone,
+                            "use a name of the IANA database, for example Europe/Berlin"));
+        });
     }
 }

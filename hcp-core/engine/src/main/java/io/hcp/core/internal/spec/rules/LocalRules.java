@@ -18,6 +18,7 @@ public final class LocalRules {
             LocalRules::replicas,
             LocalRules::election,
             LocalRules::quota,
+            LocalRules::maintenance,
             LocalRules::pods,
             LocalRules::ports);
 
@@ -25,7 +26,7 @@ public final class LocalRules {
     private static final String PATH = "spec.networkProfile.";
     private static final String NO_SERVICE = "leave it out: local control planes are processes and need no Service";
     private static final Pattern POD_FIELDS = Pattern.compile(
-            "^spec\\.(controlPlane\\.(pods|registrySettings\\.imagePull|startupTimeout)"
+            "^spec\\.(controlPlane\\.(pods|kmsPlugin|registrySettings\\.imagePull|startupTimeout)"
                     + "|(controlPlane\\.\\w+|dataStore\\.etcd)\\.resources\\."
                     + "|dataStore\\.etcd\\.(storage|pods)\\."
                     + "|addons\\.manifests"
@@ -114,5 +115,16 @@ public final class LocalRules {
                         "spec.dataStore.etcd.electionTimeout",
                         timeout,
                         "use at most 10s: a single member elects itself only after this time"));
+    }
+
+    private static void maintenance(TenantControlPlane tenant, Problems problems) {
+        String remedy = "leave it out: rotations and staged upgrades need the Kubernetes backend";
+        tenant.pki()
+                .rotation()
+                .ifPresent(policy -> problems.add(CODE, "spec.pki.rotation.interval", policy.interval(), remedy));
+        tenant.lifecycle()
+                .maintenanceWindow()
+                .ifPresent(
+                        window -> problems.add(CODE, "spec.lifecycle.maintenanceWindow.start", window.start(), remedy));
     }
 }

@@ -38,6 +38,7 @@ public final class ResourceRules {
                 "spec.controlPlane.konnectivityServer",
                 profile.konnectivityServer().resources(),
                 problems);
+        profile.kmsPlugin().ifPresent(plugin -> resources("spec.controlPlane.kmsPlugin", plugin.resources(), problems));
         resources("spec.dataStore.etcd", tenant.dataStore().etcd().resources(), problems);
     }
 

@@ -23,6 +23,16 @@ record CredentialIssuer(Pods pods, ServingTenant tenant, CredentialRequest reque
     static final Duration SHORTEST_TOKEN = Duration.ofMinutes(10);
 
     IssuedCredential issue(Instant now, Instant expiry) {
+        if (request.isKubeconfig()) {
+            TenantConnection api = pods.connect(tenant.pod(), tenant.authorities());
+            requireRole(api);
+            createAccount(api, request.accountName());
+        }
+        return issueAgain(now, expiry);
+    }
+
+    /** Issues another credential for a request whose ServiceAccount, if it needs one, is there. */
+    IssuedCredential issueAgain(Instant now, Instant expiry) {
         return request.isKubeconfig() ? kubeconfig(now, expiry) : joinToken(expiry);
     }
 
@@ -50,9 +60,7 @@ record CredentialIssuer(Pods pods, ServingTenant tenant, CredentialRequest reque
 
     private IssuedCredential kubeconfig(Instant now, Instant expiry) {
         TenantConnection api = pods.connect(tenant.pod(), tenant.authorities());
-        requireRole(api);
         String account = request.accountName();
-        createAccount(api, account);
 
         long seconds = Math.max(
                 SHORTEST_TOKEN.toSeconds(), Duration.between(now, expiry).toSeconds());

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.access;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.spec.form.GoDuration;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -87,11 +88,12 @@ record CredentialRequest(ClusterObject object) {
         return issuer.isPresent() && !issuer.equals(tenant.map(TenantState::uid));
     }
 
-    /** Whether it is issued, and neither the tenant's data nor this object were restored since. */
+    /** Whether it is issued, the tenant has the same keys, and neither its data nor this object were restored since. */
     boolean isCurrent(TenantState tenant) {
         return !hasOutlived(Optional.of(tenant))
                 && object.text(STATUS, "observedUid").equals(object.uid())
-                && object.instant(STATUS, "tenantRestoredAt").equals(tenant.restoredAt());
+                && object.instant(STATUS, "tenantRestoredAt").equals(tenant.restoredAt())
+                && object.instant(STATUS, "tenantKeysChangedAt").equals(tenant.keysChangedAt());
     }
 
     boolean isWaiting() {
@@ -119,6 +121,7 @@ record CredentialRequest(ClusterObject object) {
         status.put("observedUid", uid());
         status.put("tenantUid", tenant.uid());
         tenant.restoredAt().ifPresent(moment -> status.put("tenantRestoredAt", moment.toString()));
+        tenant.keysChangedAt().ifPresent(moment -> status.put("tenantKeysChangedAt", moment.toString()));
         return object.with(status, STATUS);
     }
 
@@ -128,7 +131,7 @@ record CredentialRequest(ClusterObject object) {
     }
 
     /** Renders the Secret from which the credential is read. */
-    ClusterObject secret(IssuedCredential credential) {
+    ClusterObject secret(IssuedCredential credential, TenantState tenant) {
         Map<String, String> data = new TreeMap<>();
         credential
                 .entries()
@@ -146,6 +149,11 @@ record CredentialRequest(ClusterObject object) {
         return ClusterObject.named(Kind.SECRET, object.namespace(), secretName())
                 .with(uid(), "metadata", "labels", LABEL)
                 .with(credential.expiry().toString(), "metadata", "annotations", EXPIRY)
+                .with(
+                        tenant.keysChangedAt().map(Instant::toString).orElse(null),
+                        "metadata",
+                        "annotations",
+                        OwnObject.KEYS_CHANGED_AT)
                 .with(List.of(owner), "metadata", "ownerReferences")
                 .with(data, "data");
     }
@@ -154,5 +162,11 @@ record CredentialRequest(ClusterObject object) {
     Optional<Instant> expiryOf(ClusterObject secret) {
         return secret.instant("metadata", "annotations", EXPIRY)
                 .filter(any -> secret.label(LABEL).equals(object.uid()));
+    }
+
+    /** Whether the credential in a Secret was issued with the keys that the tenant has now. */
+    static boolean hasPresentKeys(ClusterObject secret, TenantState tenant) {
+        return secret.instant("metadata", "annotations", OwnObject.KEYS_CHANGED_AT)
+                .equals(tenant.keysChangedAt());
     }
 }

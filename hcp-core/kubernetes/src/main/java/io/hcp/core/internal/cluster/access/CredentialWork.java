@@ -80,6 +80,13 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
         AcceptedCredentials accepted = accepted(tenant);
         Optional<Instant> delivered = secret.flatMap(found::expiryOf);
         if (delivered.isPresent() && accepted.has(found)) {
+            if (!CredentialRequest.hasPresentKeys(secret.orElseThrow(), state)) {
+                // The former credential stays valid until its keys are withdrawn.
+                IssuedCredential next =
+                        new CredentialIssuer(cluster.pods(), tenant, found).issueAgain(now, delivered.get());
+                cluster.objects().delete(lease, secret.get());
+                cluster.objects().create(lease, found.secret(next, state));
+            }
             markIssued(found, state, delivered.get());
             return;
         }
@@ -93,7 +100,7 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
         Instant latest = now.plus(request.validFor()).truncatedTo(ChronoUnit.SECONDS);
         Instant expiry = request.expiresAt().filter(latest::isAfter).orElse(latest);
         IssuedCredential credential = new CredentialIssuer(cluster.pods(), tenant, request).issue(now, expiry);
-        cluster.objects().create(lease, request.secret(credential));
+        cluster.objects().create(lease, request.secret(credential, state));
         markIssued(request, state, credential.expiry());
     }
 

@@ -11,6 +11,7 @@ import io.hcp.core.internal.blueprint.HealthCheck;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.tenant.BoundedExchange;
@@ -35,6 +36,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,12 +73,11 @@ final class FabricPods implements Pods {
     }
 
     /** An open way into a pod of a tenant with these authorities. */
-    private record PodConnection(LocalPortForward forward, X509Certificate ca, TenantClient tenant, HealthCheck health)
+    private record PodConnection(
+            LocalPortForward forward, List<X509Certificate> trust, TenantClient tenant, HealthCheck health)
             implements Closeable {
         boolean leadsTo(TenantPki authorities) {
-            return forward.isAlive()
-                    && !forward.errorOccurred()
-                    && ca.equals(authorities.authority(Authority.CLUSTER).certificate());
+            return forward.isAlive() && !forward.errorOccurred() && trust.equals(trustOf(authorities));
         }
 
         @Override
@@ -219,10 +220,10 @@ final class FabricPods implements Pods {
 
     @Override
     public TenantConnection connect(String pod, TenantPki authorities) {
-        return (method, path, body) -> {
+        return (method, path, body, headers) -> {
             PodConnection way = requireWay(pod, authorities);
             HttpResponse<String> response =
-                    way.tenant.exchange(method, way.health.url("/").resolve(path), body);
+                    way.tenant.exchange(method, way.health.url("/").resolve(path), body, headers);
             return new HttpAnswer(response.statusCode(), response.body());
         };
     }
@@ -250,13 +251,20 @@ final class FabricPods implements Pods {
     }
 
     private PodConnection open(String pod, TenantPki authorities) {
-        X509Certificate ca = authorities.authority(Authority.CLUSTER).certificate();
         TenantClient tenant = TenantClient.overOneConnection(() -> authorities, clock);
         LocalPortForward forward =
                 client.pods().inNamespace(namespace).withName(pod).portForward(API_SERVER);
         HealthCheck health =
                 new HealthCheck(Blueprint.LOOPBACK, forward.getLocalPort(), "/livez", "/readyz", Authority.CLUSTER);
-        return new PodConnection(forward, ca, tenant, health);
+        return new PodConnection(forward, trustOf(authorities), tenant, health);
+    }
+
+    /** The authority that signs, then all that are trusted. */
+    private static List<X509Certificate> trustOf(TenantPki authorities) {
+        return Stream.concat(
+                        Stream.of(authorities.authority(Authority.CLUSTER).certificate()),
+                        authorities.trusted(Authority.CLUSTER).stream())
+                .toList();
     }
 
     void closeIdle() {

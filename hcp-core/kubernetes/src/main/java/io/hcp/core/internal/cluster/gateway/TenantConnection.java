@@ -6,8 +6,13 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.yaml.JsonText;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Requests to the API server of one tenant, as its first administrator. */
 public interface TenantConnection {
@@ -17,10 +22,58 @@ public interface TenantConnection {
      * @param method the HTTP method; {@code PATCH} is a server-side apply
      * @param path with its query
      * @param body JSON, or YAML for {@code PATCH}; empty for none
+     * @param headers those that differ from the defaults
      * @return the answer, whatever its status
      * @throws HcpException with kind {@code TENANT_API} if there is no answer
      */
-    HttpAnswer send(String method, String path, String body);
+    HttpAnswer send(String method, String path, String body, Map<String, String> headers);
+
+    /** {@return the answer to a request with the default headers} */
+    default HttpAnswer send(String method, String path, String body) {
+        return send(method, path, body, Map.of());
+    }
+
+    /** {@return the answer to a JSON merge patch} */
+    default HttpAnswer merge(String path, Map<String, ?> patch) {
+        return send("PATCH", path, JsonText.write(patch), Map.of("Content-Type", "application/merge-patch+json"));
+    }
+
+    /** {@return what is needed of each object of a collection, whose path may have a query; none if it is not served} */
+    default <T> List<T> list(String path, Function<Map<?, ?>, T> needed) {
+        return list(path, Map.of(), needed);
+    }
+
+    /** {@return the same as {@link #list(String, Function)}, from the objects' metadata alone} */
+    default <T> List<T> listMetadata(String path, Function<Map<?, ?>, T> needed) {
+        return list(path, Map.of("Accept", "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"), needed);
+    }
+
+    /** Answers have a limited length, so that a page that fails is asked for again with fewer objects. */
+    private <T> List<T> list(String path, Map<String, String> headers, Function<Map<?, ?>, T> needed) {
+        List<T> found = new ArrayList<>();
+        String next = "";
+        int limit = 125;
+        while (true) {
+            String query = (path.contains("?") ? "&" : "?") + "limit=" + limit + "&continue="
+                    + URLEncoder.encode(next, StandardCharsets.UTF_8);
+            HttpAnswer answer;
+            try {
+                answer = send("GET", path + query, "", headers);
+            } catch (HcpException e) {
+                if (limit == 1 || e.kind() != ErrorKind.TENANT_API) {
+                    throw e;
+                }
+                limit /= 5;
+                continue;
+            }
+            Map<String, Object> page = answer.isNotFound() ? Map.of() : require(answer, "GET " + path);
+            Models.maps(page, "items").forEach(item -> found.add(needed.apply(item)));
+            next = Models.text(page, "metadata", "continue");
+            if (next.isEmpty()) {
+                return found;
+            }
+        }
+    }
 
     /** {@return the object or list at a path; empty if there is none} */
     default Optional<Map<String, Object>> get(String path) {

@@ -109,9 +109,14 @@ public record PodFiles(
      */
     public List<Secret> render(TenantObjects objects, URI server) {
         Map<String, String> files = new HashMap<>(PkiContent.derived(pki));
-        for (String path : List.of("ca.crt", "ca.key", "sa.key")) {
-            files.put(path, text(path));
-        }
+        String signing = Authority.CLUSTER.path(
+                pki.generations(Authority.CLUSTER).signing().number());
+        files.put("ca.crt", text(PkiPaths.certificate(signing)));
+        files.put("ca.key", text(PkiPaths.key(signing)));
+        files.put(
+                "sa.key",
+                text(PkiPaths.serviceAccountKey(
+                        pki.serviceAccountKeys().signing().number())));
         for (LeafDefinition leaf : definitions()) {
             Credential credential = pki.leaf(leaf.path());
             files.put(PkiPaths.certificate(leaf.path()), credential.certificatePem());

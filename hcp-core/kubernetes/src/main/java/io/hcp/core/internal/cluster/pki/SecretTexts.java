@@ -1,12 +1,17 @@
 package io.hcp.core.internal.cluster.pki;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.RotationState;
+import io.hcp.core.internal.cluster.record.RotationText;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.pki.Authority;
+import io.hcp.pki.KeyGenerations;
 import io.hcp.pki.PkiTexts;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -35,6 +40,12 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
      */
     public static final String SHARED_STORE = "hcp.io/datastore";
 
+    /** Has the number of the last rotation on the Secret of the cluster's authority, so that a loss of the generations is noticed. */
+    public static final String ROTATED = "hcp.io/rotated";
+
+    /** The path of the state of the rotation, among those of the generations. */
+    public static final String ROTATION = "rotation.json";
+
     private static final Pattern MEMBER = Pattern.compile("(etcd/(?:server|peer))-(\\d+)(\\.crt|\\.key)");
     private static final Pattern ADMINISTRATORS = Pattern.compile(PodCertificates.ADMINISTRATORS + "\\.(crt|key)");
 
@@ -55,7 +66,67 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
                         Stream.of(Authority.values())
                                 .filter(authority -> !shares || authority != Authority.ETCD)
                                 .map(names::authority),
-                        Stream.of(names.serviceAccountKey()))
+                        isRotated()
+                                ? Stream.of(names.serviceAccountKey(), names.generations())
+                                : Stream.of(names.serviceAccountKey()))
+                .toList();
+    }
+
+    /** {@return whether a rotation has ever changed the tenant's keys} */
+    public boolean isRotated() {
+        return lastRotation() > 0;
+    }
+
+    /** {@return the number of the last rotation that has changed the tenant's keys; 0 if none has} */
+    public int lastRotation() {
+        return clusterAuthority()
+                .flatMap(authority -> authority.annotation(ROTATED))
+                .map(number -> number.matches("\\d{1,9}") ? Integer.parseInt(number) : 1)
+                .orElse(0);
+    }
+
+    /** {@return whether a path is one of the Secret of the generations} */
+    public static boolean isOfGenerations(String path) {
+        return path.equals(ROTATION) || KeyGenerations.PATHS.matcher(path).matches();
+    }
+
+    /** {@return the texts of the Secret of the generations, by path; holds secrets} */
+    public SortedMap<String, String> generations() {
+        SortedMap<String, String> texts = new TreeMap<>();
+        Optional.ofNullable(secrets.get(names.generations())).stream()
+                .flatMap(secret -> secret.object("data").keySet().stream())
+                .map(key -> key.replaceFirst("^etcd\\.", "etcd/"))
+                .filter(SecretTexts::isOfGenerations)
+                .forEach(path -> read(path).ifPresent(text -> texts.put(path, text)));
+        return texts;
+    }
+
+    /**
+     * Reads the present or last rotation.
+     *
+     * @return empty if there never was one, or if its text is damaged, see {@link #rotationDamage}
+     */
+    public Optional<RotationState> rotation() {
+        return text(names.generations(), ROTATION).flatMap(RotationText::read);
+    }
+
+    /** {@return why no rotation can begin: without its state, nobody knows which of two generations is to stay} */
+    public Optional<HcpException> rotationDamage() {
+        return Optional.of(new HcpException(
+                        ErrorKind.PKI_DAMAGED,
+                        ROTATION + " in " + place(ROTATION) + " is missing or damaged",
+                        "restore the Secret from a backup"))
+                .filter(any -> rotation().isEmpty() && !generations().isEmpty());
+    }
+
+    /** {@return the names of the encryption keys that have a Secret, withdrawn ones included} */
+    public List<String> encryptionKeys() {
+        String prefix = names.encryptionKey("");
+        return secrets.keySet().stream()
+                .filter(name -> name.startsWith(prefix))
+                .map(name -> name.substring(prefix.length()))
+                .filter(key -> encryptionKey(key).isPresent())
+                .sorted()
                 .toList();
     }
 
@@ -63,7 +134,8 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
     public Map<String, Map<String, Object>> authorities() {
         List<String> authorities = needed();
         return secrets.entrySet().stream()
-                .filter(secret -> authorities.contains(secret.getKey()))
+                .filter(secret ->
+                        authorities.contains(secret.getKey()) || secret.getKey().equals(names.generations()))
                 .collect(Collectors.toMap(
                         Map.Entry::getKey, secret -> secret.getValue().object("data")));
     }
@@ -93,6 +165,7 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
         Stream.concat(Stream.of(Authority.values()).map(Authority::path), Stream.of("sa"))
                 .flatMap(stem -> Stream.of(stem + (stem.equals("sa") ? ".pub" : ".crt"), stem + ".key"))
                 .forEach(path -> read(path).ifPresent(text -> files.put("pki/" + path, Octets.utf8(text))));
+        generations().forEach((path, text) -> files.put("pki/" + path, Octets.utf8(text)));
         encryptionKeys.forEach(
                 name -> encryptionKey(name).ifPresent(text -> files.put(encryptionFile(name), Octets.utf8(text))));
         return files;
@@ -156,6 +229,9 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
         }
         if (path.equals("sa.pub") || path.equals("sa.key")) {
             return Optional.of(new Location(names.serviceAccountKey(), path.equals("sa.pub") ? "tls.crt" : "tls.key"));
+        }
+        if (isOfGenerations(path)) {
+            return Optional.of(new Location(names.generations(), ContainerFiles.key(path)));
         }
         Matcher member = MEMBER.matcher(path);
         if (member.matches()) {

@@ -156,7 +156,7 @@ record ClusterObstacles(TenantControlPlane wanted, ObservedClusterTenant observe
                 needed && observed.authorities() != Authorities.PRESENT,
                 ErrorKind.PKI_DAMAGED,
                 "Secrets of the authorities of " + tenant() + " are gone but its datastore is there",
-                "restore Secrets %1$s-ca, %1$s-etcd, %1$s-proxy and %1$s-sa from a backup, or restore the tenant from a snapshot: a new CA would lock out everybody who knows the old one"
+                "restore Secrets %1$s-ca, %1$s-etcd, %1$s-proxy, %1$s-sa and, after a rotation, %1$s.generations from a backup, or restore the tenant from a snapshot: a new CA would lock out everybody who knows the old one"
                         .formatted(wanted.name()));
     }
 

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.plan;
 
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.FieldChange;
@@ -28,15 +29,25 @@ public final class ClusterPlanner {
     private final TenantControlPlane wanted;
     private final ObservedClusterTenant observed;
     private final Optional<DesiredObjects> desired;
+    private final RequestedChanges requested;
     private final PlanBuilder steps;
     private final StepReasons reasons;
 
     private ClusterPlanner(
             TenantControlPlane wanted, ObservedClusterTenant observed, Optional<DesiredObjects> desired) {
+        this(wanted, observed, desired, RequestedChanges.NONE);
+    }
+
+    private ClusterPlanner(
+            TenantControlPlane wanted,
+            ObservedClusterTenant observed,
+            Optional<DesiredObjects> desired,
+            RequestedChanges requested) {
+        this.requested = requested;
         this.wanted = wanted;
         this.observed = observed;
         this.desired = desired;
-        this.steps = new PlanBuilder(wanted, observed, new ClusterImpact(wanted, observed));
+        this.steps = new PlanBuilder(wanted, observed, new ClusterImpact(wanted, observed, requested));
         this.reasons = new StepReasons(wanted, observed);
     }
 
@@ -47,16 +58,28 @@ public final class ClusterPlanner {
      * @param wanted the description, with its defaults resolved
      * @param desired what it means; empty as long as the tenant has no address
      * @param observed what is there
+     * @param requested rotations and upgrades to go on with
      * @return the plan and its work
      */
     public static PlannedWork apply(
             PlanKind kind,
             TenantControlPlane wanted,
             Optional<DesiredObjects> desired,
-            ObservedClusterTenant observed) {
-        ClusterPlanner planner = new ClusterPlanner(wanted, observed, desired);
-        planner.planToApply();
-        return planner.build(kind, planner.changes(), planner.obstacles().toApply());
+            ObservedClusterTenant observed,
+            RequestedChanges requested) {
+        ClusterPlanner planner = new ClusterPlanner(wanted, observed, desired, requested);
+        // An upgrade has its own order, and does all else that is to do between its versions.
+        requested.upgrade().ifPresentOrElse(upgrade -> UpgradePath.add(planner.steps, upgrade), planner::planToApply);
+        List<FieldChange> changes = planner.changes();
+        List<Obstacle> obstacles = new ArrayList<>(planner.obstacles().toApply());
+        if (requested.upgrade().isPresent() && kind == PlanKind.APPLY && !changes.isEmpty()) {
+            obstacles.add(new Obstacle(
+                    ErrorKind.BLOCKED,
+                    "tenant \"" + wanted.name() + "\" is being upgraded",
+                    "call reconcile(\"" + wanted.name()
+                            + "\") to finish that, then apply the description with the version that it has"));
+        }
+        return planner.build(kind, changes, obstacles);
     }
 
     /**
@@ -297,7 +320,16 @@ public final class ClusterPlanner {
             steps.add(ClusterTask.AWAIT_READY, "of the whole control plane");
         }
         steps.add(ClusterTask.REVOKE_LOGINS, reasons.toRevoke());
+        // A step that fails keeps the later ones from beginning: no manifest may hold up a revocation.
+        boolean urgent =
+                requested.rotation().filter(state -> state.request().revoke()).isPresent();
+        if (urgent) {
+            RotationPlan.add(steps, requested);
+        }
         steps.add(ClusterTask.APPLY_MANIFESTS, observed.inside().manifests());
+        if (!urgent) {
+            RotationPlan.add(steps, requested);
+        }
     }
 
     private boolean isPublished() {

@@ -46,6 +46,28 @@ public enum ClusterTask implements Task {
     AWAIT_READY(StepTitles.AWAIT_READY, 3_000),
     /** Apply the manifests that the description names. */
     APPLY_MANIFESTS("apply manifests", 2_000),
+    /** Record the rotation that the tenant's policy asks for. */
+    BEGIN_ROTATION("begin rotation", 100),
+    /** Create the new keys, and replace the pods by some that trust both. */
+    DISTRIBUTE_TRUST("distribute new trust", 120_000),
+    /** Ask every replica, and read what pods read. */
+    CHECK_TRUST("check trust", 20_000),
+    /** Sign and encrypt with the keys that are to stay. */
+    SWITCH_KEYS("issue with new keys", 120_000),
+    /** Give nodes the authorities, a new certificate, and new tokens. */
+    UPDATE_NODES("update nodes", 120_000),
+    /** Wait for the end of the overlap, and stop if a node or a token still depends on the old keys. */
+    FIND_USERS("find users of old keys", 1_000),
+    /** Write all encrypted objects again. */
+    RE_ENCRYPT("re-encrypt objects", 10_000),
+    /** Replace the pods by some that have no old keys. */
+    WITHDRAW_KEYS("withdraw old keys", 120_000),
+    /** Ask every replica, and take the old authority from the nodes. */
+    CHECK_WITHDRAWAL("check withdrawal", 30_000),
+    /** Pull the images of all versions of an upgrade, with a pod as large as a replica. */
+    TRY_UPGRADE("try images and room", 10_000),
+    /** Replace the replicas one by one, checking each; then etcd and the add-ons. */
+    UPGRADE("upgrade to", 120_000),
     /** Delete the tenant's own object, which its finalizer keeps. */
     MARK_DELETING(StepTitles.MARK_DELETING, 100),
     /** Delete the pods of the control plane. */

@@ -1,8 +1,10 @@
 package io.hcp.core.internal.cluster.plan;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -61,5 +63,13 @@ public record DesiredObjects(
                 Stream.concat(others.stream(), Stream.of(changed)).toList(),
                 told,
                 revision);
+    }
+
+    /** {@return a copy with other members of etcd, if there are any} */
+    public DesiredObjects withStatefulSet(UnaryOperator<ClusterObject> change) {
+        List<ClusterObject> changed = datastore.stream()
+                .map(object -> object.kind().equals(Kind.STATEFUL_SET) ? change.apply(object) : object)
+                .toList();
+        return new DesiredObjects(account, services, changed, controlPlane, told, revision);
     }
 }

@@ -46,6 +46,12 @@ public record OwnObject(ClusterObject object) {
     /** Present from a restore until the credentials that came back with the data are revoked. */
     public static final String UNCHECKED_CREDENTIALS = "hcp.io/unchecked-credentials";
 
+    /** Changes with the generations of its keys, so that other processes read them again. */
+    public static final String KEYS = "hcp.io/keys";
+
+    /** Since when every replica signs with other keys than before, so that requested credentials are issued again. */
+    public static final String KEYS_CHANGED_AT = "hcp.io/keys-changed-at";
+
     /** When its data was replaced last. */
     private static final String RESTORED_AT = "hcp.io/restored-at";
 

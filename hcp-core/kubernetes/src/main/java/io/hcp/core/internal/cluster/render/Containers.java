@@ -103,7 +103,7 @@ record Containers(ControlPlaneProfile profile) {
                 .build();
     }
 
-    private static ResourceRequirements requirements(ResourceProfile resources) {
+    static ResourceRequirements requirements(ResourceProfile resources) {
         return new ResourceRequirementsBuilder()
                 .withRequests(amounts(resources.requests()))
                 .withLimits(amounts(resources.limits()))
@@ -119,15 +119,19 @@ record Containers(ControlPlaneProfile profile) {
 
     /** The released kube-apiserver asks for this capability in its file, and cannot be executed without, used or not. */
     private static SecurityContext security(Component component) {
-        SecurityContextBuilder security = new SecurityContextBuilder()
+        SecurityContextBuilder security = restricted();
+        if (component == Component.KUBE_APISERVER) {
+            security.editCapabilities().withAdd("NET_BIND_SERVICE").endCapabilities();
+        }
+        return security.build();
+    }
+
+    static SecurityContextBuilder restricted() {
+        return new SecurityContextBuilder()
                 .withAllowPrivilegeEscalation(false)
                 .withReadOnlyRootFilesystem(true)
                 .withNewCapabilities()
                 .withDrop("ALL")
                 .endCapabilities();
-        if (component == Component.KUBE_APISERVER) {
-            security.editCapabilities().withAdd("NET_BIND_SERVICE").endCapabilities();
-        }
-        return security.build();
     }
 }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -146,6 +147,7 @@ public record ControlPlaneObjects(
         for (int i = 0; i < certificates.size(); i++) {
             volumes.add(Volumes.certificate(certificates.get(i), i));
         }
+        kms().flatMap(KmsContainer::volume).ifPresent(volumes::add);
         return pods().spec(profile.registrySettings())
                 .withTerminationGracePeriodSeconds(Probes.ENDING_SECONDS)
                 .withTolerations(pods().tolerationsLeaving(LEAVING))
@@ -156,12 +158,18 @@ public record ControlPlaneObjects(
                                 .withRestartPolicy("Always")
                                 .build())
                         .toList())
+                .addAllToInitContainers(
+                        kms().map(KmsContainer::container).stream().toList())
                 .withContainers(programs().stream()
                         .filter(program -> !SIDECARS.contains(program.component()))
                         .map(this::container)
                         .toList())
                 .withVolumes(volumes)
                 .build();
+    }
+
+    private Optional<KmsContainer> kms() {
+        return profile.kmsPlugin().map(KmsContainer::new);
     }
 
     private boolean hasSocketVolume() {
@@ -180,6 +188,9 @@ public record ControlPlaneObjects(
         for (int i = 0; program == Component.KUBE_APISERVER && i < certificates.size(); i++) {
             container.addToVolumeMounts(Volumes.certificateMount(certificates.get(i), i));
         }
+        kms().filter(any -> program == Component.KUBE_APISERVER)
+                .flatMap(KmsContainer::mount)
+                .ifPresent(container::addToVolumeMounts);
         return containers.withPort(
                 container,
                 switch (program) {

@@ -34,6 +34,14 @@ public record ImageTrialObject(ObjectMetadata frame) {
     /** What the names of its containers begin with, so that none counts as a part of the tenant. */
     public static final String TRIED = "try-";
 
+    /** What the containers ask for. */
+    public enum Size {
+        /** Enough to print a version. */
+        SMALL,
+        /** As much as those that are to run the images. */
+        OF_TEMPLATE
+    }
+
     /** Enough to print a version. Quotas may ask for all of them. */
     private static final ResourceRequirements SMALL = new ResourceRequirementsBuilder()
             .withRequests(Map.of("cpu", new Quantity("10m"), "memory", new Quantity("32Mi")))
@@ -57,9 +65,10 @@ public record ImageTrialObject(ObjectMetadata frame) {
      * @param template these pods
      * @param images those of their images to pull
      * @param node where to pull them; empty for any node
+     * @param size what its containers ask for
      * @return the Deployment
      */
-    public Deployment deployment(PodTemplateSpec template, Set<String> images, Optional<String> node) {
+    public Deployment deployment(PodTemplateSpec template, Set<String> images, Optional<String> node, Size size) {
         Map<String, String> labels = new TreeMap<>(template.getMetadata().getLabels());
         labels.putAll(frame.labels(COMPONENT, Map.of()));
         return new DeploymentBuilder()
@@ -78,13 +87,13 @@ public record ImageTrialObject(ObjectMetadata frame) {
                 .withLabels(labels)
                 .withAnnotations(template.getMetadata().getAnnotations())
                 .endMetadata()
-                .withSpec(spec(template.getSpec(), images, node))
+                .withSpec(spec(template.getSpec(), images, node, size))
                 .endTemplate()
                 .endSpec()
                 .build();
     }
 
-    private static PodSpec spec(PodSpec pods, Set<String> images, Optional<String> node) {
+    private static PodSpec spec(PodSpec pods, Set<String> images, Optional<String> node, Size size) {
         return new PodSpecBuilder()
                 .withServiceAccountName(pods.getServiceAccountName())
                 .withAutomountServiceAccountToken(false)
@@ -96,7 +105,7 @@ public record ImageTrialObject(ObjectMetadata frame) {
                 .withTolerations(pods.getTolerations())
                 .withAffinity(node.map(ImageTrialObject::on).orElse(null))
                 .withTerminationGracePeriodSeconds(1L)
-                .withContainers(containers(pods, images))
+                .withContainers(containers(pods, images, size))
                 .build();
     }
 
@@ -117,18 +126,18 @@ public record ImageTrialObject(ObjectMetadata frame) {
                 .build();
     }
 
-    private static List<Container> containers(PodSpec pods, Set<String> images) {
+    private static List<Container> containers(PodSpec pods, Set<String> images, Size size) {
         List<Container> containers = new ArrayList<>();
         Stream.concat(pods.getInitContainers().stream(), pods.getContainers().stream())
                 .filter(container -> images.contains(container.getImage()))
                 .filter(container ->
                         containers.stream().noneMatch(one -> one.getImage().equals(container.getImage())))
-                .map(ImageTrialObject::printingItsVersion)
+                .map(container -> printingItsVersion(container, size))
                 .forEach(containers::add);
         return containers;
     }
 
-    private static Container printingItsVersion(Container container) {
+    private static Container printingItsVersion(Container container, Size size) {
         return new ContainerBuilder()
                 .withName(TRIED + container.getName())
                 .withImage(container.getImage())
@@ -136,7 +145,7 @@ public record ImageTrialObject(ObjectMetadata frame) {
                 .withCommand(container.getCommand())
                 .withArgs("--version")
                 .withSecurityContext(container.getSecurityContext())
-                .withResources(SMALL)
+                .withResources(size == Size.SMALL ? SMALL : container.getResources())
                 .build();
     }
 }

@@ -110,6 +110,19 @@ public record SecretObjects(ObjectMetadata frame) {
         return secret(metadata, CLUSTER_API, Map.of("value", kubeconfig)).build();
     }
 
+    /**
+     * Renders the later generations of authorities and keys. One Secret has all, so that a stage of a rotation is one write.
+     *
+     * @param texts by path
+     * @return the Secret
+     */
+    public Secret generations(Map<String, String> texts) {
+        Map<String, String> data = new TreeMap<>();
+        texts.forEach((path, text) -> data.put(ContainerFiles.key(path), text));
+        return secret(frame.kept(frame.names().generations(), ObjectMetadata.AUTHORITY), OPAQUE, data)
+                .build();
+    }
+
     private static SecretBuilder secret(ObjectMeta metadata, String type, Map<String, String> texts) {
         SortedMap<String, String> data = new TreeMap<>();
         texts.forEach((key, text) ->

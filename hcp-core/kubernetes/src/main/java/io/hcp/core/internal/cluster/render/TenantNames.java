@@ -112,6 +112,11 @@ public record TenantNames(String namespace, String tenant) {
         return tenant + "-encryption-" + key;
     }
 
+    /** {@return the Secret with the later generations of authorities and of the service accounts' key, and the state of their rotation} */
+    public String generations() {
+        return tenant + ".generations";
+    }
+
     /** {@return the Secret of the administrators' kubeconfig} */
     public String kubeconfig() {
         return tenant + "-kubeconfig";

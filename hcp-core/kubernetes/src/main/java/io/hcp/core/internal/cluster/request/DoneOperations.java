@@ -81,7 +81,7 @@ final class DoneOperations {
     }
 
     /** Its name and what it asks for: one of the same name that asks for something else is another one. */
-    private static String key(Request operation) {
+    static String key(Request operation) {
         String asked = operation.object().name()
                 + "\n" + operation.asked("restore", "snapshot").orElse("")
                 + "\n" + operation.asked("restore", "moment").orElse("");

@@ -108,6 +108,11 @@ record Request(ClusterObject object) {
         return told(RUNNING, "");
     }
 
+    /** The object to store while the work goes on elsewhere. */
+    ClusterObject waiting(String what) {
+        return told(RUNNING, what);
+    }
+
     /** The object to store once the tenant is being restored. */
     ClusterObject begun(Instant now) {
         return running().with(now.toString(), STATUS, STARTED);

@@ -32,7 +32,8 @@ import java.util.function.Function;
  * @param secrets have what opens snapshots
  * @param lease the right to do what it asks for
  */
-record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secrets secrets, Lease lease) {
+record RequestedWork(
+        UnderCluster cluster, Time time, RequestHandler calls, ChangeRequests changes, Secrets secrets, Lease lease) {
     /** Steps have limits of their own, which are shorter. */
     private static final Duration LONGEST = Duration.ofHours(12);
 
@@ -42,15 +43,24 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
      * @param request as it was read under the lease
      * @param last whether nobody will try again
      * @param begun hears of work that can be cancelled
+     * @return whether it waits for work that goes on elsewhere
      */
-    void carryOut(Request request, boolean last, Consumer<Operation> begun) {
+    boolean carryOut(Request request, boolean last, Consumer<Operation> begun) {
         boolean isSnapshot = request.object().kind().equals(Kind.SNAPSHOT);
         Optional<Request> outcome = request.outcome();
-        if (outcome.isPresent() && (isSnapshot || !outcome.get().isDone())) {
+        if (outcome.isPresent()
+                && (isSnapshot
+                        || ChangeRequests.isOne(request)
+                        || !outcome.get().isDone())) {
             cluster.objects().replaceStatus(lease, outcome.get().object());
-            return;
+            return false;
         }
         try {
+            if (ChangeRequests.isOne(request)) {
+                Optional<String> waiting = changes.carryOut(request, lease);
+                return note(request, found -> waiting.map(found::waiting).orElseGet(() -> found.done(Map.of())))
+                        && waiting.isPresent();
+            }
             if (!isSnapshot) {
                 requireNew(request, outcome);
             }
@@ -61,6 +71,7 @@ record RequestedWork(UnderCluster cluster, Time time, RequestHandler calls, Secr
             boolean unused =
                     note(request, found -> found.failed(String.valueOf(e.getMessage()), e.retryable() && !last));
         }
+        return false;
     }
 
     /**

@@ -52,6 +52,7 @@ public final class Requests implements Watcher, AutoCloseable {
     private final UnderCluster cluster;
     private final Time time;
     private final RequestHandler calls;
+    private final ChangeRequests changes;
     private final Secrets secrets;
     private final Executor workers;
     private final Schedules schedules;
@@ -86,10 +87,18 @@ public final class Requests implements Watcher, AutoCloseable {
      * @param cluster where the objects are
      * @param time by which everything happens
      * @param calls what can be asked for
+     * @param changes records rotations and upgrades
      * @param secrets have what opens snapshots
      * @param workers make the calls
      */
-    public Requests(UnderCluster cluster, Time time, RequestHandler calls, Secrets secrets, Executor workers) {
+    public Requests(
+            UnderCluster cluster,
+            Time time,
+            RequestHandler calls,
+            ChangeRequests changes,
+            Secrets secrets,
+            Executor workers) {
+        this.changes = changes;
         this.cluster = cluster;
         this.time = time;
         this.calls = calls;
@@ -250,14 +259,16 @@ public final class Requests implements Watcher, AutoCloseable {
                 .orElseGet(() -> RetryState.first(now));
         tried.put(id, attempt);
         try {
-            work(lease).carryOut(request, attempt.times() == ATTEMPTS, work -> underWay.put(id, work));
+            if (work(lease).carryOut(request, attempt.times() == ATTEMPTS, work -> underWay.put(id, work))) {
+                tried.put(id, new RetryState(0, now.plus(PAUSE))); // waiting is no failed attempt
+            }
         } finally {
             underWay.remove(id);
         }
     }
 
     private RequestedWork work(Lease lease) {
-        return new RequestedWork(cluster, time, calls, secrets, lease);
+        return new RequestedWork(cluster, time, calls, changes, secrets, lease);
     }
 
     /** Works on an object unless another process does, or was faster. */

@@ -53,6 +53,9 @@ final class CredentialDefinitions {
         status.put(
                 "tenantRestoredAt",
                 RequestDefinitions.moment("The last restore of the tenant after which it was checked."));
+        status.put(
+                "tenantKeysChangedAt",
+                RequestDefinitions.moment("The last rotation of the tenant after which it was issued."));
         return RequestDefinitions.asked(
                 kind,
                 text + " Deleting this object revokes it. Both objects are deleted when it expires.",

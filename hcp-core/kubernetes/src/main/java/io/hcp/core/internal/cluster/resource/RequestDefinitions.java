@@ -1,11 +1,14 @@
 package io.hcp.core.internal.cluster.resource;
 
 import io.hcp.core.internal.spec.form.Codecs;
+import io.hcp.core.internal.spec.form.RotationForms;
 import io.hcp.core.internal.spec.form.Schema;
+import io.hcp.core.internal.spec.form.UpgradeForm;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** The definitions of the kinds by which people ask for snapshots and for what is done once with a tenant. */
 final class RequestDefinitions {
@@ -79,14 +82,44 @@ final class RequestDefinitions {
                                 "has(self.moment) ? !has(self.snapshot) && !has(self.identity) : has(self.snapshot) &&"
                                         + " has(self.identity)",
                                 "set snapshot and identity, or moment alone"));
+        spec.put("rotate", rotate());
+        spec.put("upgrade", upgrade());
         Map<String, Schema> status = status();
         status.put("startedAt", moment("When it was begun."));
         status.put("endedAt", moment("When it was done."));
         return asked(
                 "TenantOperation",
-                "Something that is done with a tenant once. Deleted while it runs, it is cancelled.",
-                once(Schema.fields(spec, List.copyOf(spec.keySet()))),
+                "Something that is done with a tenant once. A restore is cancelled if this is deleted.",
+                once(Schema.fields(spec, List.of("tenant"))
+                        .rule(
+                                "[has(self.restore), has(self.rotate), has(self.upgrade)].exists_one(set, set)",
+                                "set one of restore, rotate and upgrade")),
                 status);
+    }
+
+    private static Schema rotate() {
+        Map<String, Schema> fields =
+                new LinkedHashMap<>(RotationForms.ROTATION.schema().properties());
+        String others =
+                fields.keySet().stream().map(name -> "has(self." + name + ")").collect(Collectors.joining(" || "));
+        fields.put(
+                "action",
+                Schema.oneOf(List.of("Pause", "Resume", "TakeBack", "WithdrawNow"))
+                        .describedAs("What is done with the present rotation, instead of starting one."));
+        return Schema.fields(fields, List.of())
+                .describedAs("Replaces authorities and keys in stages.")
+                .rule("!has(self.action) || !(" + others + ")", "set action alone");
+    }
+
+    private static Schema upgrade() {
+        Map<String, Schema> fields =
+                new LinkedHashMap<>(UpgradeForm.UPGRADE.schema().properties());
+        fields.put(
+                "snapshotRecipient",
+                recipient().describedAs("Whom a TenantSnapshot is encrypted for that is taken first; default none."));
+        return Schema.fields(fields, List.of("version"))
+                .describedAs(
+                        "Brings the tenant to a later version after a preflight, minor by minor and replica by replica.");
     }
 
     private static InstalledObject schedule() {

@@ -22,7 +22,7 @@ class ImageTrialObjectTest {
                 .map(Container::getImage)
                 .collect(Collectors.toSet());
         return new ImageTrialObject(objects.frame())
-                .deployment(template, images, Optional.of("node-1"))
+                .deployment(template, images, Optional.of("node-1"), ImageTrialObject.Size.SMALL)
                 .getSpec()
                 .getTemplate();
     }

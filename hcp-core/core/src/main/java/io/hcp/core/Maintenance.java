@@ -1,0 +1,53 @@
+package io.hcp.core;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.engine.Engine;
+import io.hcp.core.internal.maintain.MaintainedBackend;
+import io.hcp.core.internal.maintain.Maintainer;
+import io.hcp.core.internal.maintain.RequestHandler;
+import io.hcp.core.internal.threads.DaemonThreads;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** The maintainer of one {@link HostedControlPlanes}, which starts at most once. Thread-safe. */
+final class Maintenance {
+    private final Engine engine;
+    private final AtomicReference<Maintainer> maintainer = new AtomicReference<>();
+
+    Maintenance(Engine engine) {
+        this.engine = engine;
+    }
+
+    void start() {
+        engine.requireOpen();
+        MaintainedBackend place = engine.backend()
+                .maintained()
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.UNSUPPORTED,
+                        "this backend does not look after tenants in the background",
+                        "call reconcile for each of them from time to time"));
+        Maintainer fresh = new Maintainer(
+                place, engine.reconciler(), place.pace(), place.time().executor(DaemonThreads.named("hcp-maintain-")));
+        if (maintainer.compareAndSet(null, fresh)) {
+            fresh.start();
+        }
+    }
+
+    /** Starts, and also does what objects ask for. */
+    void answer(RequestHandler calls) {
+        if (engine.backend().maintained().filter(place -> !place.hasRequests()).isPresent()) {
+            throw new HcpException(
+                    ErrorKind.UNSUPPORTED,
+                    "snapshots cannot be asked for by objects where control planes are processes",
+                    "call maintain(), and SnapshotDirectory.schedule(...) for snapshots of all tenants");
+        }
+        start();
+        Objects.requireNonNull(maintainer.get()).answer(calls);
+    }
+
+    void close() {
+        Optional.ofNullable(maintainer.get()).ifPresent(Maintainer::close);
+    }
+}

@@ -1,0 +1,43 @@
+package io.hcp.core.internal.spec;
+
+import io.hcp.api.model.MaintenanceWindow;
+import io.hcp.api.model.TenantControlPlane;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.stream.Stream;
+
+/** When the maintenance window of a tenant is open. Pure. */
+public final class MaintenanceTimes {
+    /** The form of the time at which a window opens. */
+    public static final String START = "(?:[01][0-9]|2[0-3]):[0-5][0-9]";
+
+    private MaintenanceTimes() {}
+
+    /**
+     * Finds when work may begin.
+     *
+     * @param tenant a valid description
+     * @param from the earliest moment
+     * @return that moment if the window is open then or there is none; otherwise when it opens next
+     */
+    public static Instant next(TenantControlPlane tenant, Instant from) {
+        return tenant.lifecycle()
+                .maintenanceWindow()
+                .map(window -> next(window, from))
+                .orElse(from);
+    }
+
+    private static Instant next(MaintenanceWindow window, Instant from) {
+        ZoneId zone = ZoneId.of(window.timeZone().orElse("UTC"));
+        LocalTime start = LocalTime.parse(window.start());
+        Instant opening = Stream.iterate(LocalDate.ofInstant(from, zone).minusDays(1), day -> day.plusDays(1))
+                .filter(day -> window.days().isEmpty() || window.days().contains(day.getDayOfWeek()))
+                .map(day -> day.atTime(start).atZone(zone).toInstant())
+                .filter(open -> open.plus(window.duration()).isAfter(from))
+                .findFirst()
+                .orElseThrow();
+        return opening.isAfter(from) ? opening : from;
+    }
+}

@@ -1,0 +1,70 @@
+package io.hcp.core.internal.worker;
+
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.Images;
+import io.hcp.core.internal.blueprint.TenantObject;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * What brings the authorities of a rotation to the nodes of a tenant.
+ *
+ * @param tenant the description
+ * @param id what the annotation of a node says once it is updated
+ * @param authorities the certificates that nodes are to trust, as PEM
+ * @param renew whether kubelets are restarted, and so get a new certificate, and new tokens for their pods
+ */
+public record NodeKeys(TenantControlPlane tenant, String id, String authorities, boolean renew) {
+    /** Says on a node which update it has got. */
+    public static final String ANNOTATION = "hcp.io/keys";
+
+    private static final String NAME = "hcp-node-keys";
+
+    /** {@return the ConfigMap with the script} */
+    public TenantObject script() {
+        return Template.read(
+                        "node-keys",
+                        Map.of(
+                                "name",
+                                NAME,
+                                "key",
+                                key(),
+                                "authorities",
+                                Joining.base64(authorities),
+                                "renew",
+                                String.valueOf(renew)))
+                .get(0);
+    }
+
+    /** {@return the Job that runs the script on a node} */
+    public TenantObject job(String node) {
+        String name = NAME + "-" + UUID.nameUUIDFromBytes((id + " " + node).getBytes(StandardCharsets.UTF_8));
+        return Template.read(
+                        "node-keys-job",
+                        Map.of(
+                                "name",
+                                NAME,
+                                "key",
+                                key(),
+                                "job",
+                                name,
+                                "node",
+                                node,
+                                "busybox",
+                                Images.busybox(tenant)))
+                .get(0);
+    }
+
+    /** {@return what an administrator of the tenant runs in place of the Job} */
+    public String command(String node) {
+        return ("script=$(kubectl -n kube-system get configmap %1$s --allow-missing-template-keys=false -o jsonpath='{.data.%5$s}')"
+                        + " && printf %%s \"$script\" | ssh %2$s sudo sh && kubectl annotate node %2$s --overwrite %3$s=%4$s")
+                .formatted(NAME, node, ANNOTATION, id, key());
+    }
+
+    /** A restore can bring back the script of another rotation. */
+    private String key() {
+        return "update-" + id;
+    }
+}

@@ -1,0 +1,324 @@
+package io.hcp.core.internal.cluster;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.EncryptionAtRest;
+import io.hcp.api.model.RotatedKey;
+import io.hcp.api.model.Rotation;
+import io.hcp.api.model.RotationStage;
+import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.blueprint.CertificateBlueprint;
+import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.cluster.pki.SecretTexts;
+import io.hcp.core.internal.cluster.plan.RotationSchedule;
+import io.hcp.core.internal.cluster.record.RotationState;
+import io.hcp.core.internal.cluster.rotation.NodeUpdates;
+import io.hcp.core.internal.cluster.rotation.ReEncryption;
+import io.hcp.core.internal.cluster.rotation.TrustCheck;
+import io.hcp.core.internal.progress.StepActivity;
+import io.hcp.pki.Authority;
+import io.hcp.pki.KeyGenerations;
+import io.hcp.pki.PkiPolicy;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * The steps of a rotation. Each records its stage before it changes anything, and can be repeated. One that finds the rotation paused or
+ * taken back fails with a conflict, after which the engine plans again.
+ */
+record RotationSteps(StepContext step) {
+    private static final Map<RotatedKey, Authority> AUTHORITIES = Map.of(
+            RotatedKey.CLUSTER_AUTHORITY, Authority.CLUSTER,
+            RotatedKey.ETCD_AUTHORITY, Authority.ETCD,
+            RotatedKey.FRONT_PROXY_AUTHORITY, Authority.FRONT_PROXY);
+
+    /** A restarted kubelet writes new tokens at once, and client-go reads them within a minute. */
+    private static final Duration TOKEN_RELOAD = Duration.ofSeconds(90);
+
+    private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
+    private static final Duration CHECK_PAUSE = Duration.ofSeconds(3);
+    private static final int SHOWN = 5;
+
+    String begin() {
+        Optional<RotationState> last = record().read();
+        if (last.filter(state -> !state.isDone()).isPresent()) {
+            throw changed();
+        }
+        Rotation rotation =
+                new RotationSchedule(step.approved().record(), last).ofPolicy().orElseThrow(this::changed);
+        return write(last, RotationState.following(last, rotation, now()), Map.of())
+                .condition()
+                .message();
+    }
+
+    String distribute() {
+        RotationState state = expect(RotationStage.REQUESTED, RotationStage.DISTRIBUTING);
+        if (state.stage() == RotationStage.REQUESTED) {
+            // The first version of this library knows only first generations, and leaves tenants with a later revision
+            // alone.
+            step.approved()
+                    .edit(
+                            step.lease(),
+                            tenant -> tenant.withRenderRevision(
+                                    Math.max(tenant.renderRevision(), Blueprint.FIRST_VERSIONS_REVISION + 1)));
+            record().markRotated(step.lease(), state.number());
+            write(
+                    Optional.of(state),
+                    state.in(RotationStage.DISTRIBUTING),
+                    withNextGenerations(state).texts());
+        }
+        changeEncryption(state, keys -> keys.adding(encryption(), keyNumber(state)));
+        return converge();
+    }
+
+    private KeyGenerations withNextGenerations(RotationState state) {
+        Clock clock = new IssuingClock(step.cluster(), step.time()).require();
+        PkiPolicy policy = CertificateBlueprint.policy(step.approved().spec());
+        KeyGenerations generations = generations();
+        for (Map.Entry<RotatedKey, Authority> entry : AUTHORITIES.entrySet()) {
+            if (state.replaces(entry.getKey()) && generations.pki().own().contains(entry.getValue())) {
+                generations = generations.addAuthority(entry.getValue(), policy, clock);
+            }
+        }
+        return state.replaces(RotatedKey.SERVICE_ACCOUNT_KEY)
+                ? generations.addServiceAccountKey(policy.algorithm())
+                : generations;
+    }
+
+    String checkTrust() {
+        RotationState state = expect(RotationStage.DISTRIBUTING);
+        String checked = check(state);
+        advance(state, found -> found.in(RotationStage.DISTRIBUTED));
+        return checked + " trust both";
+    }
+
+    String switchKeys() {
+        RotationState found = expect(RotationStage.DISTRIBUTED, RotationStage.ISSUING);
+        KeyGenerations.Change change =
+                found.takenBack() ? KeyGenerations.Change.PROMOTE_OLDEST : KeyGenerations.Change.PROMOTE_NEWEST;
+        RotationState state = write(
+                Optional.of(found),
+                found.in(RotationStage.ISSUING),
+                generations().change(change).texts());
+        changeEncryption(state, keys -> keys.preferring(keyNumber(state), !state.takenBack()));
+        String replicas = converge();
+        advance(state, last -> last.issued(now()).in(state.hasUsers() ? RotationStage.ISSUING : RotationStage.ISSUED));
+        return replicas;
+    }
+
+    String updateNodes() {
+        RotationState state = expect(RotationStage.ISSUING);
+        List<String> left = renewNodes(state);
+        advance(state, found -> found.in(RotationStage.ISSUED));
+        return left.isEmpty() ? "all are updated" : left.size() + " are not updated: " + shown(left, ", ");
+    }
+
+    private List<String> renewNodes(RotationState state) {
+        NodeUpdates nodes = users(state).renewal();
+        List<String> outdated = nodes.outdated(users(state).newSince(now()));
+        List<String> left = update(state, nodes, outdated);
+        if (left.size() < outdated.size()
+                && state.replaces(RotatedKey.SERVICE_ACCOUNT_KEY)
+                && !state.request().revoke()) {
+            StepActivity.show("waiting for pods to read their new tokens");
+            step.time().pause(TOKEN_RELOAD);
+        }
+        return left;
+    }
+
+    /** Returns the nodes that are not updated. */
+    private List<String> update(RotationState state, NodeUpdates nodes, List<String> outdated) {
+        if (outdated.isEmpty()) {
+            return outdated;
+        }
+        nodes.publish();
+        Set<String> updated = Set.copyOf(state.hasNodeJobs() ? nodes.run(outdated, step.time()) : List.of());
+        return outdated.stream().filter(node -> !updated.contains(node)).toList();
+    }
+
+    String findUsers() {
+        RotationState state = expect(RotationStage.ISSUED);
+        while (state.withdrawalAt().filter(now()::isBefore).isPresent()) {
+            StepActivity.show("the overlap ends at " + state.withdrawalAt().orElseThrow());
+            step.time().pause(CHECK_PAUSE);
+            state = expect(RotationStage.ISSUED);
+        }
+        Instant begun = now();
+        List<String> unused = renewNodes(state);
+        List<String> users = users(state).list(begun);
+        if (!users.isEmpty() && !state.request().revoke()) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the old keys are not withdrawn, since %d nodes or tokens still use them: %s"
+                            .formatted(users.size(), shown(users, "; ")),
+                    "run these commands in the tenant, or delete what is gone for good; then reconcile it. To lock them out, withdraw now");
+        }
+        return "there are none";
+    }
+
+    String reEncrypt() {
+        RotationState state = expect(RotationStage.ISSUED, RotationStage.WITHDRAWING);
+        String replicas = converge();
+        Replicas serving = new Replicas(step.cache(), step.cluster());
+        TenantConnection api = step.cluster().pods().connect(serving.readyPod(), serving.authorities());
+        try {
+            return new ReEncryption(api)
+                            .run(step.approved().record().encryption().resources()) + " objects, written by "
+                    + replicas;
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.BLOCKED || !state.request().revoke()) {
+                throw e;
+            }
+            advance(state, RotationState::keepingEncryptionKeys); // the other keys must not wait for that
+            return Finding.of(e).problem();
+        }
+    }
+
+    String withdraw() {
+        RotationState found = expect(RotationStage.ISSUED, RotationStage.WITHDRAWING);
+        RotationState state = write(
+                Optional.of(found),
+                found.in(RotationStage.WITHDRAWING),
+                generations().change(KeyGenerations.Change.WITHDRAW_OTHERS).texts());
+        changeEncryption(state, keys -> keys.rewritten(encryption()));
+        return converge();
+    }
+
+    String checkWithdrawal() {
+        RotationState state = expect(RotationStage.WITHDRAWING);
+        String checked = check(state);
+        List<String> left =
+                state.replaces(RotatedKey.CLUSTER_AUTHORITY) && state.issuedAt().isPresent()
+                        ? withdrawFromNodes(state)
+                        : List.of();
+        advance(
+                state,
+                found -> found.leaving(left.stream().map(node -> "node " + node).toList())
+                        .in(RotationStage.DONE));
+        return checked + " refuse the withdrawn keys"
+                + (left.isEmpty() ? "" : "; not updated are nodes " + shown(left, ", "));
+    }
+
+    private List<String> withdrawFromNodes(RotationState state) {
+        NodeUpdates nodes = users(state).withdrawal();
+        return update(state, nodes, nodes.outdated(now()));
+    }
+
+    /** The ConfigMaps follow once a new controller manager leads. Nobody in the tenant can hold up a revocation with them. */
+    private String check(RotationState state) {
+        long deadline = step.time().nanoTime() + CHECK_LIMIT.toNanos();
+        Replicas replicas = new Replicas(step.cache(), step.cluster());
+        while (true) {
+            TrustCheck check = new TrustCheck(step.cluster().pods(), replicas.authorities(), now());
+            List<String> wrong =
+                    new ArrayList<>(state.request().revoke() ? List.of() : check.objects(replicas.readyPod()));
+            List<ClusterObject> pods = replicas.list();
+            if (wrong.isEmpty()) {
+                pods.forEach(pod -> wrong.addAll(check.replica(pod.name())));
+            }
+            if (wrong.isEmpty()) {
+                return pods.size() + " replicas";
+            }
+            if (step.time().left(deadline).isZero()) {
+                throw new HcpException(
+                        ErrorKind.COMPONENT_FAILED,
+                        shown(wrong, "; "),
+                        "delete these pods, or see what keeps kube-controller-manager from writing these ConfigMaps; then reconcile the tenant");
+            }
+            StepActivity.show(wrong.get(0));
+            step.time().pause(CHECK_PAUSE);
+        }
+    }
+
+    /** A key is stored before the record names it. Withdrawn ones keep their Secrets, for backups. */
+    private void changeEncryption(RotationState state, UnaryOperator<EncryptionState> change) {
+        if (state.replaces(RotatedKey.ENCRYPTION_KEYS)) {
+            EncryptionState present = step.approved().record().encryption();
+            EncryptionState next = change.apply(present);
+            Credentials credentials =
+                    new Credentials(step.cache(), step.cluster(), step.time(), step.lease(), step.applying());
+            next.storedKeys().stream()
+                    .filter(key -> !present.keys().contains(key))
+                    .forEach(credentials::createKey);
+            step.approved().edit(step.lease(), tenant -> tenant.withEncryption(next));
+        }
+    }
+
+    private static int keyNumber(RotationState state) {
+        return state.number() + 1;
+    }
+
+    private Optional<EncryptionAtRest> encryption() {
+        return step.approved().spec().kubernetes().encryptionAtRest();
+    }
+
+    private KeyGenerations generations() {
+        return new KeyGenerations(step.cache().authorities(step.cache().secrets()));
+    }
+
+    private String converge() {
+        return new Convergence(step).run(step.approved().spec());
+    }
+
+    private RotationState expect(RotationStage... stages) {
+        return record().read()
+                .filter(state -> List.of(stages).contains(state.stage()) && !state.isPaused())
+                .orElseThrow(this::changed);
+    }
+
+    /** Changes the state at the end of a step, and keeps a pause that was asked for meanwhile. */
+    private void advance(RotationState begun, UnaryOperator<RotationState> change) {
+        RotationState found = expect(begun.stage());
+        if (!found.id().equals(begun.id())) {
+            throw changed();
+        }
+        write(Optional.of(found), change.apply(found), Map.of());
+    }
+
+    @CanIgnoreReturnValue
+    private RotationState write(Optional<RotationState> before, RotationState state, Map<String, String> generations) {
+        SecretTexts secrets = step.cache().secrets();
+        if (!secrets.rotation().equals(before)) {
+            throw changed();
+        }
+        record().write(step.lease(), secrets, state, generations);
+        Optional<RotationState> unused = record().read();
+        record().tell(step.lease());
+        return state;
+    }
+
+    private RotationRecord record() {
+        return new RotationRecord(step.cache(), step.cluster(), step.time());
+    }
+
+    private OldKeyUsers users(RotationState state) {
+        return new OldKeyUsers(step.cache(), step.cluster(), state);
+    }
+
+    private Instant now() {
+        return step.cluster().serverTime(step.time().instant());
+    }
+
+    private static String shown(List<String> all, String separator) {
+        return all.stream().limit(SHOWN).collect(Collectors.joining(separator))
+                + (all.size() > SHOWN ? " and more" : "");
+    }
+
+    private HcpException changed() {
+        return new HcpException(
+                ErrorKind.CONFLICT,
+                "the rotation of tenant \"" + step.cache().names().tenant() + "\" was paused or changed meanwhile",
+                "reconcile the tenant");
+    }
+}

@@ -1,0 +1,76 @@
+package io.hcp.core.internal.cluster.plan;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.Upgrade;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
+import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.plan.PlanBuilder;
+import io.hcp.core.internal.plan.WorkStep;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The versions and steps of an upgrade. Pure. */
+public final class UpgradePath {
+    private UpgradePath() {}
+
+    /**
+     * Lists the versions to go through.
+     *
+     * @param from the present version
+     * @param upgrade the request
+     * @return one for each minor; none if the tenant has the version
+     * @throws InvalidSpecException if there is no way
+     */
+    public static List<KubernetesVersion> of(KubernetesVersion from, Upgrade upgrade) {
+        KubernetesVersion to = upgrade.version();
+        ReleaseCatalog catalog = ReleaseCatalog.bundled();
+        if (to.compareTo(from) < 0) {
+            throw new InvalidSpecException(Problem.of(
+                    "VersionDowngrade", "version", to, "use " + from + " or newer: stored objects cannot go back"));
+        }
+        if (catalog.find(to).isEmpty()) {
+            throw new InvalidSpecException(Problem.of(
+                    "KubernetesVersionUnknown",
+                    "version",
+                    to,
+                    "use a release of one of the minors " + String.join(", ", catalog.minors())));
+        }
+        List<KubernetesVersion> path = new ArrayList<>();
+        for (int minor = from.minor() + 1; minor < to.minor(); minor++) {
+            KubernetesVersion first = KubernetesVersion.parse(to.major() + "." + minor + ".0");
+            path.add(upgrade.via().stream()
+                    .filter(version -> version.minorVersion().equals(first.minorVersion()))
+                    .findFirst()
+                    .or(() -> catalog.find(first)
+                            .map(release -> release.versions().kubernetes()))
+                    .orElse(first));
+        }
+        if (!to.equals(from)) {
+            path.add(to);
+        }
+        return path;
+    }
+
+    /** {@return the version of a step of task {@link ClusterTask#UPGRADE}} */
+    public static KubernetesVersion version(WorkStep step) {
+        return KubernetesVersion.parse(
+                step.id().substring(ClusterTask.UPGRADE.title().length()).strip());
+    }
+
+    static void add(PlanBuilder steps, UpgradeState state) {
+        if (!state.tried()) {
+            steps.add(ClusterTask.TRY_UPGRADE, "before anything is replaced");
+        }
+        for (KubernetesVersion version : state.remaining()) {
+            steps.addFor(
+                    ClusterTask.UPGRADE,
+                    version.toString(),
+                    state.problem()
+                            .map(problem -> "is taken back: " + problem)
+                            .orElse(
+                                    "one replica at a time, each checked before the next and all taken back if one fails; then etcd and the add-ons"));
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package io.hcp.core.internal.cluster.record;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.RotatedKey;
+import io.hcp.api.model.RotationStage;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.spec.form.Documents;
+import io.hcp.core.internal.spec.form.RotationForms;
+import io.hcp.core.internal.yaml.JsonText;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The stored form of a {@link RotationState}: JSON. */
+public final class RotationText {
+    private RotationText() {}
+
+    /** {@return the text of a state} */
+    public static String write(RotationState state) {
+        Map<String, Object> begunAt = new TreeMap<>();
+        state.history().begunAt().forEach((key, moment) -> begunAt.put(key.toString(), moment.toString()));
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("number", state.number());
+        tree.put("request", RotationForms.ROTATION.write(state.request()));
+        tree.put("stage", state.stage().toString());
+        tree.put("takenBack", state.takenBack());
+        state.issuedAt().ifPresent(moment -> tree.put("issuedAt", moment.toString()));
+        tree.put("begunAt", begunAt);
+        tree.put("requests", new TreeMap<>(state.history().requests()));
+        tree.put("leftOver", state.history().leftOver());
+        return JsonText.write(tree);
+    }
+
+    /** {@return the state of a text; empty if that is damaged} */
+    public static Optional<RotationState> read(String text) {
+        ClusterObject tree = new ClusterObject(Kind.SECRET, Models.read(text));
+        Map<RotatedKey, Instant> begunAt = new EnumMap<>(RotatedKey.class);
+        for (RotatedKey key : RotatedKey.values()) {
+            tree.instant("begunAt", key.toString()).ifPresent(moment -> begunAt.put(key, moment));
+        }
+        Map<String, Integer> requests = new HashMap<>();
+        tree.object("requests").keySet().forEach(name -> requests.put(name, (int) tree.number("requests", name)));
+        try {
+            return Stream.of(RotationStage.values())
+                    .filter(stage -> tree.text("stage").equals(Optional.of(stage.toString())))
+                    .findFirst()
+                    .map(stage -> new RotationState(
+                            (int) tree.number("number"),
+                            Documents.read(RotationForms.ROTATION, tree.object("request")),
+                            stage,
+                            Boolean.TRUE.equals(tree.tree().get("takenBack")),
+                            tree.instant("issuedAt"),
+                            new RotationState.History(begunAt, requests, tree.texts("leftOver"))));
+        } catch (InvalidSpecException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package io.hcp.core.internal.cluster.render;
+
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMount;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.hcp.api.model.KmsPlugin;
+import io.hcp.api.model.ResourceProfile;
+import io.hcp.core.internal.spec.ClusterDefaults;
+import java.util.Optional;
+
+/**
+ * The KMS plugin beside an API server.
+ *
+ * @param plugin its description
+ */
+record KmsContainer(KmsPlugin plugin) {
+    private static final String VOLUME = "kms-socket";
+
+    /** The containers of a pod share it without a volume, which would keep nodes from being drained. */
+    private static final String SHARED_MEMORY = "/dev/shm";
+
+    private static final ResourceProfile RESOURCES = ResourceProfile.builder()
+            .requests(amounts -> amounts.cpu("10m").memory("32Mi"))
+            .build();
+
+    /** It starts before the API server, and ends after it. */
+    Container container() {
+        ContainerBuilder container = new ContainerBuilder()
+                .withName("kms-plugin")
+                .withImage(plugin.image())
+                .withArgs(plugin.args().stream()
+                        .map(argument -> argument.replace("$", "$$"))
+                        .toList())
+                .withRestartPolicy("Always")
+                .withResources(Containers.requirements(ClusterDefaults.sidecar(plugin.resources(), RESOURCES)))
+                .withSecurityContext(Containers.restricted().build())
+                .withTerminationMessagePolicy("FallbackToLogsOnError")
+                .withVolumeMounts(mount().stream().toList());
+        plugin.secretName()
+                .ifPresent(name ->
+                        container.addNewEnvFrom().withNewSecretRef(name, false).endEnvFrom());
+        return container.build();
+    }
+
+    /** The directory of the socket, for the plugin and the API server. */
+    Optional<VolumeMount> mount() {
+        return Optional.of(plugin.socket().substring(0, plugin.socket().lastIndexOf('/')))
+                .filter(directory -> !directory.equals(SHARED_MEMORY))
+                .map(directory -> new VolumeMountBuilder()
+                        .withName(VOLUME)
+                        .withMountPath(directory)
+                        .build());
+    }
+
+    Optional<Volume> volume() {
+        return mount().map(any -> new VolumeBuilder()
+                .withName(VOLUME)
+                .withNewEmptyDir()
+                .withMedium("Memory")
+                .endEmptyDir()
+                .build());
+    }
+}

@@ -1,0 +1,149 @@
+package io.hcp.core.internal.cluster.request;
+
+import io.hcp.api.RotationStatus;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.RotationStage;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.Upgrade;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.gateway.TenantRotation;
+import io.hcp.core.internal.gateway.TenantUpgrade;
+import io.hcp.core.internal.spec.MaintenanceTimes;
+import io.hcp.core.internal.spec.form.Documents;
+import io.hcp.core.internal.spec.form.RotationForms;
+import io.hcp.core.internal.spec.form.UpgradeForm;
+import io.hcp.core.internal.time.Time;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Records the rotations and upgrades that TenantOperations ask for, and tells how they stand. Whoever maintains the tenant carries them out.
+ *
+ * @param cluster where the objects are
+ * @param time the clock
+ * @param rotations by the name of a tenant
+ * @param upgrades by the name of a tenant
+ */
+public record ChangeRequests(
+        UnderCluster cluster,
+        Time time,
+        Function<String, TenantRotation> rotations,
+        Function<String, TenantUpgrade> upgrades) {
+    private static final String ROTATE = "rotate";
+    private static final String UPGRADE = "upgrade";
+    private static final String ACTION = "action";
+    private static final String RECIPIENT = "snapshotRecipient";
+
+    static boolean isOne(Request request) {
+        return request.object().object("spec").containsKey(ROTATE)
+                || request.object().object("spec").containsKey(UPGRADE);
+    }
+
+    /** Returns what is still waited for; empty once it is done. Can be called again and again. */
+    Optional<String> carryOut(Request request, Lease lease) {
+        return request.object().object("spec").containsKey(ROTATE) ? rotate(request) : upgrade(request, lease);
+    }
+
+    private Optional<String> rotate(Request request) {
+        TenantRotation rotation = rotations.apply(request.tenant());
+        Optional<String> id = Optional.of(DoneOperations.key(request));
+        Optional<TenantRotation.Action> action = Stream.of(TenantRotation.Action.values())
+                .filter(one -> request.asked(ROTATE, ACTION).equals(Optional.of(one.toString())))
+                .findFirst();
+        if (action.isPresent()) {
+            rotation.control(action.get(), id);
+            return Optional.empty();
+        }
+        int number = rotation.start(
+                Documents.read(RotationForms.ROTATION, request.object().object("spec", ROTATE)), id);
+        Optional<RotationStatus> status = rotation.status().filter(found -> found.number() == number);
+        if (status.filter(RotationStatus::takenBack).isPresent()) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "rotation " + number + " was taken back",
+                    "ask for another one by a TenantOperation of another name");
+        }
+        return status.filter(found -> found.stage() != RotationStage.DONE)
+                .map(found -> "stage " + found.stage() + (found.paused() ? ", paused" : "")
+                        + found.users().stream()
+                                .limit(3)
+                                .map(user -> "; still used by " + user)
+                                .collect(Collectors.joining()));
+    }
+
+    private Optional<String> upgrade(Request request, Lease lease) {
+        TenantUpgrade tenant = upgrades.apply(request.tenant());
+        Optional<String> id = request.object().uid();
+        Optional<TenantUpgrade.Progress> progress = tenant.progress();
+        Optional<TenantUpgrade.Progress> running =
+                progress.filter(found -> !found.remaining().isEmpty());
+        if (running.isPresent()) {
+            return Optional.of("versions to come: " + running.get().remaining());
+        }
+        progress.filter(found -> found.request().equals(id))
+                .flatMap(TenantUpgrade.Progress::problem)
+                .ifPresent(problem -> {
+                    throw new HcpException(
+                            ErrorKind.BLOCKED,
+                            "the upgrade has stopped: " + problem,
+                            "remove the cause, then ask again by a TenantOperation of another name");
+                });
+        Upgrade upgrade = Documents.read(
+                UpgradeForm.UPGRADE,
+                request.object().with(null, "spec", UPGRADE, RECIPIENT).object("spec", UPGRADE));
+        TenantControlPlane present = new OwnObject(cluster.objects()
+                        .get(Kind.TENANT, request.tenant())
+                        .orElseThrow(() -> new HcpException(
+                                ErrorKind.NOT_FOUND,
+                                "tenant \"" + request.tenant() + "\" is gone",
+                                "name one that exists")))
+                .spec();
+        if (present.kubernetesVersion().equals(upgrade.version())
+                || progress.filter(found -> found.request().equals(id)).isPresent()) {
+            return Optional.empty();
+        }
+        Instant now = cluster.serverTime(time.instant());
+        Instant opening = MaintenanceTimes.next(present, now);
+        if (opening.isAfter(now)) {
+            return Optional.of("the maintenance window opens at " + opening);
+        }
+        tenant.start(upgrade, id, () -> hasSnapshot(request, lease));
+        return Optional.of("the preflight has passed");
+    }
+
+    private boolean hasSnapshot(Request request, Lease lease) {
+        Optional<String> recipient = request.asked(UPGRADE, RECIPIENT);
+        if (recipient.isEmpty()) {
+            return true;
+        }
+        String name = request.tenant() + "-before-upgrade-"
+                + HexFormat.of().toHexDigits(request.object().uid().orElse("").hashCode());
+        Request snapshot = new Request(cluster.objects()
+                .get(Kind.SNAPSHOT, name)
+                .orElseGet(() -> cluster.objects()
+                        .create(
+                                lease,
+                                ClusterObject.named(Kind.SNAPSHOT, cluster.namespace(), name)
+                                        .with(
+                                                Map.of("tenant", request.tenant(), "recipient", recipient.get()),
+                                                "spec"))));
+        if (!snapshot.isOpen() && !snapshot.isDone()) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the upgrade has not begun, since " + snapshot + " has failed: "
+                            + snapshot.message().orElse(""),
+                    "remove the cause, then ask again by a TenantOperation of another name");
+        }
+        return snapshot.isDone();
+    }
+}

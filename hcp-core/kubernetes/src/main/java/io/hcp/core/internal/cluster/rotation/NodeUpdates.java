@@ -1,0 +1,140 @@
+package io.hcp.core.internal.cluster.rotation;
+
+import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.progress.StepActivity;
+import io.hcp.core.internal.time.Time;
+import io.hcp.core.internal.worker.NodeKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Brings the keys of a rotation to the nodes of a tenant, by a Job on each. What is done is recorded on the nodes, so that it goes on after
+ * an interruption.
+ *
+ * @param api the tenant
+ * @param keys what nodes are to get
+ */
+public record NodeUpdates(TenantConnection api, NodeKeys keys) {
+    private static final String NODES = "/api/v1/nodes";
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    /** A Job that has no pod by then is refused by admission or a quota. */
+    private static final Duration ADMISSION = Duration.ofSeconds(45);
+
+    /** A little more than the deadline of a Job. */
+    private static final Duration LIMIT = Duration.ofMinutes(6);
+
+    /** After so many failures without a success, the other nodes are left alone. */
+    private static final int ENOUGH_FAILURES = 3;
+
+    /** {@return the nodes that lack the update, sorted; those that joined since a moment have it from their start} */
+    public List<String> outdated(Instant since) {
+        return api
+                .listMetadata(
+                        NODES,
+                        node -> Optional.of(Models.text(node, "metadata", "name"))
+                                .filter(name -> isOutdated(node, since)))
+                .stream()
+                .flatMap(Optional::stream)
+                .sorted()
+                .toList();
+    }
+
+    private boolean isOutdated(Map<?, ?> node, Instant since) {
+        String created = Models.text(node, "metadata", "creationTimestamp");
+        return !Models.text(node, "metadata", "annotations", NodeKeys.ANNOTATION)
+                        .equals(keys.id())
+                && (created.isEmpty() || !Instant.parse(created).isAfter(since));
+    }
+
+    /** Writes the script, which administrators can also run by hand. */
+    public void publish() {
+        api.apply(keys.script().path(), Models.read(keys.script().json()));
+    }
+
+    /**
+     * Runs the Jobs: one first, then on a tenth of the nodes at a time.
+     *
+     * @param nodes those to update
+     * @param time by which it waits
+     * @return those that were updated
+     */
+    public List<String> run(List<String> nodes, Time time) {
+        List<String> updated = new ArrayList<>();
+        Deque<String> waiting = new ArrayDeque<>(nodes);
+        int failures = 0;
+        while (!waiting.isEmpty() && (failures < ENOUGH_FAILURES || !updated.isEmpty())) {
+            StepActivity.show("%d of %d nodes are updated".formatted(updated.size(), nodes.size()));
+            int size = Math.min(waiting.size(), updated.isEmpty() ? 1 : Math.max(1, nodes.size() / 10));
+            List<String> batch = Stream.generate(waiting::remove)
+                    .limit(size)
+                    .filter(this::start)
+                    .toList();
+            long begun = time.nanoTime();
+            for (String node : batch) {
+                if (await(node, begun, time) && record(node)) {
+                    updated.add(node);
+                } else {
+                    failures++;
+                }
+            }
+        }
+        return updated;
+    }
+
+    /** A Job that has failed stays for an hour, for its log and so that its kubelet is not restarted at each attempt. */
+    private boolean start(String node) {
+        if (api.get(NODES + "/" + node).filter(NodeUpdates::canRunJobs).isEmpty()) {
+            return false;
+        }
+        TenantObject job = keys.job(node);
+        return api.get(job.path()).isPresent()
+                || api.send("POST", job.collection(), job.json()).isSuccess();
+    }
+
+    private static boolean canRunJobs(Map<String, Object> node) {
+        return hasCondition(node, "Ready")
+                && !Models.text(node, "metadata", "labels", "kubernetes.io/os").equals("windows");
+    }
+
+    private static boolean hasCondition(Map<String, Object> object, String type) {
+        return object.get("status") instanceof Map<?, ?> status
+                && Models.maps(status, "conditions").stream()
+                        .anyMatch(condition ->
+                                type.equals(condition.get("type")) && "True".equals(condition.get("status")));
+    }
+
+    private boolean await(String node, long begun, Time time) {
+        boolean admitted = false;
+        while (true) {
+            Map<String, Object> job = api.get(keys.job(node).path()).orElse(Map.of());
+            if (hasCondition(job, "Complete")) {
+                return true;
+            }
+            admitted |= job.get("status") instanceof Map<?, ?> status
+                    && (status.containsKey("active") || status.containsKey("succeeded"));
+            if (hasCondition(job, "Failed") || time.nanoTime() - begun > (admitted ? LIMIT : ADMISSION).toNanos()) {
+                return false;
+            }
+            time.pause(POLL);
+        }
+    }
+
+    private boolean record(String node) {
+        Map<String, ?> patch = Map.of("metadata", Map.of("annotations", Map.of(NodeKeys.ANNOTATION, keys.id())));
+        boolean recorded = api.merge(NODES + "/" + node, patch).isSuccess();
+        if (recorded) {
+            api.delete(keys.job(node).path() + "?propagationPolicy=Background");
+        }
+        return recorded;
+    }
+}

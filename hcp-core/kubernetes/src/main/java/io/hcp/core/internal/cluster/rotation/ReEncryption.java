@@ -1,0 +1,114 @@
+package io.hcp.core.internal.cluster.rotation;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.blueprint.EncryptedResource;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.progress.StepActivity;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Has the API servers of a tenant write objects again. They store an unchanged object only if another key than the writing one has
+ * encrypted it.
+ *
+ * @param api the tenant
+ */
+public record ReEncryption(TenantConnection api) {
+
+    private static final int SHOWN = 5;
+
+    /** A resource, and the path of its group and version. */
+    private record Served(String prefix, String name) {
+        String path(Map<?, ?> object) {
+            String namespace = Models.text(object, "metadata", "namespace");
+            String encoded = URLEncoder.encode(Models.text(object, "metadata", "name"), StandardCharsets.UTF_8)
+                    .replace("+", "%20");
+            return prefix + (namespace.isEmpty() ? "" : "/namespaces/" + namespace) + "/" + name + "/" + encoded;
+        }
+    }
+
+    /**
+     * Writes all objects of resources.
+     *
+     * @param resources as an encryption configuration names them
+     * @return how many there were
+     * @throws HcpException with kind {@code BLOCKED} if the tenant refuses some, after all others are written
+     */
+    public int run(List<String> resources) {
+        int count = 0;
+        List<EncryptedResource> wanted =
+                resources.stream().map(EncryptedResource::of).toList();
+        List<String> custom = api.listMetadata(
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
+                definition -> Models.text(definition, "metadata", "name"));
+        Map<EncryptedResource, Served> served = served(wanted);
+        List<String> refused = custom.stream()
+                .filter(name -> wanted.stream().anyMatch(one -> one.covers(EncryptedResource.of(name))))
+                .filter(name -> !served.containsKey(EncryptedResource.of(name)))
+                .map(name -> "those of CustomResourceDefinition " + name + ", of which no version is served")
+                .collect(Collectors.toCollection(ArrayList::new));
+        for (Served resource : served.values()) {
+            // All names first: the token of a next page expires within minutes.
+            for (String path : api.listMetadata(resource.prefix() + "/" + resource.name(), resource::path)) {
+                StepActivity.show(count++ + " objects are written; now " + resource.name());
+                HttpAnswer answer = api.merge(path, Map.of());
+                // Admission also answers "not found" for an object whose namespace is gone.
+                if (!answer.isSuccess() && api.get(path).isPresent()) {
+                    refused.add(path + ": " + answer.problem());
+                }
+            }
+        }
+        if (!refused.isEmpty()) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the old encryption keys stay, since %d objects could not be written again: %s"
+                            .formatted(
+                                    refused.size(),
+                                    refused.stream().limit(SHOWN).collect(Collectors.joining("; "))),
+                    "correct or delete these objects, or the webhook or policy that refuses them; then reconcile the tenant");
+        }
+        return count;
+    }
+
+    /** Each resource once, in any version. Aggregated API servers have their own storage. */
+    private Map<EncryptedResource, Served> served(List<EncryptedResource> wanted) {
+        Map<EncryptedResource, Served> found = new LinkedHashMap<>();
+        List<Map<?, ?>> services = new ArrayList<>();
+        // No APIService names the group of APIServices.
+        services.add(Map.of("spec", Map.of("group", "apiregistration.k8s.io", "version", "v1")));
+        services.addAll(api.<Map<?, ?>>list("/apis/apiregistration.k8s.io/v1/apiservices", item -> item));
+        for (Map<?, ?> service : services) {
+            String group = Models.text(service, "spec", "group");
+            boolean isWanted = wanted.stream()
+                    .anyMatch(one -> one.group().equals(group) || one.group().equals("*"));
+            // The events of that group are those of the core group.
+            if (isWanted
+                    && !group.equals("events.k8s.io")
+                    && Models.text(service, "spec", "service", "name").isEmpty()) {
+                String prefix =
+                        (group.isEmpty() ? "/api/" : "/apis/" + group + "/") + Models.text(service, "spec", "version");
+                stored(prefix).stream()
+                        .map(name -> new EncryptedResource(name, group))
+                        .filter(resource -> wanted.stream().anyMatch(one -> one.covers(resource)))
+                        .forEach(resource -> found.putIfAbsent(resource, new Served(prefix, resource.resource())));
+            }
+        }
+        return found;
+    }
+
+    private List<String> stored(String prefix) {
+        return Models.maps(api.get(prefix).orElse(Map.of()), "resources").stream()
+                .filter(resource ->
+                        resource.get("verbs") instanceof List<?> verbs && verbs.containsAll(List.of("list", "patch")))
+                .map(resource -> Models.text(resource, "name"))
+                .toList();
+    }
+}

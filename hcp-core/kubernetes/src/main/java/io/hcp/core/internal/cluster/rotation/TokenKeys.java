@@ -1,0 +1,62 @@
+package io.hcp.core.internal.cluster.rotation;
+
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.pki.Generations;
+import io.hcp.pki.ServiceAccountKey;
+import io.hcp.pki.Stage;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Which service-account keys a tenant's tokens and replicas have, by their key ids.
+ *
+ * @param api the tenant, or one of its replicas
+ * @param keys the generations
+ */
+public record TokenKeys(TenantConnection api, Generations<ServiceAccountKey> keys) {
+    /** {@return whether the replica accepts exactly the keys that are not withdrawn} */
+    public boolean areAccepted() {
+        Set<String> served = Models.maps(api.get("/openid/v1/jwks").orElse(Map.of()), "keys").stream()
+                .map(key -> Models.text(key, "kid"))
+                .collect(Collectors.toSet());
+        return served.equals(
+                keys.accepted().stream().map(key -> key.value().keyId()).collect(Collectors.toSet()));
+    }
+
+    /** {@return the Secrets whose token an accepted key has signed that signs no longer, each with the command for a new token} */
+    public List<String> outdatedSecrets() {
+        Set<String> old = keys.accepted().stream()
+                .filter(key -> key.stage() == Stage.TRUSTED)
+                .map(key -> key.value().keyId())
+                .collect(Collectors.toSet());
+        return api
+                .list(
+                        "/api/v1/secrets?fieldSelector=type%3Dkubernetes.io/service-account-token",
+                        secret -> Optional.of(user(secret)).filter(any -> old.contains(keyId(secret))))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static String user(Map<?, ?> secret) {
+        return "Secret %1$s/%2$s: kubectl -n %1$s patch secret %2$s -p '{\"data\":{\"token\":null}}', then hand the new token to its users"
+                .formatted(Models.text(secret, "metadata", "namespace"), Models.text(secret, "metadata", "name"));
+    }
+
+    private static String keyId(Map<?, ?> secret) {
+        try {
+            String token = new String(
+                    Base64.getDecoder().decode(Models.text(secret, "data", "token")), StandardCharsets.UTF_8);
+            byte[] header = Base64.getUrlDecoder().decode(token.split("\\.", 2)[0]);
+            return Models.text(Models.read(new String(header, StandardCharsets.UTF_8)), "kid");
+        } catch (IllegalArgumentException e) {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.hcp.core.internal.cluster.rotation;
+
+import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.yaml.JsonText;
+import io.hcp.pki.Authority;
+import io.hcp.pki.CertificateAuthority;
+import io.hcp.pki.Generation;
+import io.hcp.pki.KeyGenerations;
+import io.hcp.pki.Stage;
+import io.hcp.pki.TenantPki;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Checks that a tenant accepts the generations of its keys that are not withdrawn, and no others.
+ *
+ * @param pods the way to its replicas
+ * @param pki its authorities and keys
+ * @param now what has expired by then is not tried
+ */
+public record TrustCheck(Pods pods, TenantPki pki, Instant now) {
+    private static final String AGGREGATION = "/api/v1/namespaces/kube-system/configmaps";
+    private static final String AGGREGATION_NAME = "extension-apiserver-authentication";
+    private static final Map<Authority, String> AGGREGATION_KEYS =
+            Map.of(Authority.CLUSTER, "client-ca-file", Authority.FRONT_PROXY, "requestheader-client-ca-file");
+
+    /** Earlier generations were checked by earlier rotations. */
+    private static final int GENERATIONS = 3;
+
+    /**
+     * Renders whom aggregated API servers and the scheduler trust. API servers add their authorities there, and never remove one.
+     *
+     * @param pki the tenant's authorities
+     * @return nothing unless one of them was withdrawn
+     */
+    public static List<TenantObject> withoutWithdrawn(TenantPki pki) {
+        Map<String, Object> data = new TreeMap<>();
+        AGGREGATION_KEYS.forEach((authority, key) -> data.put(key, pki.trustBundle(authority)));
+        boolean withdrawn = AGGREGATION_KEYS.keySet().stream()
+                .anyMatch(authority -> pki.trusted(authority).size()
+                        < pki.generations(authority).all().size());
+        Map<String, Object> object = Map.of(
+                "apiVersion", "v1", "kind", "ConfigMap", "metadata", Map.of("name", AGGREGATION_NAME), "data", data);
+        return withdrawn
+                ? List.of(new TenantObject(AGGREGATION, AGGREGATION_NAME, JsonText.write(new TreeMap<>(object))))
+                : List.of();
+    }
+
+    /** {@return what is wrong with one replica, which is shown a certificate of each recent generation} */
+    public List<String> replica(String pod) {
+        List<String> wrong = new ArrayList<>();
+        List<Generation<CertificateAuthority>> all =
+                pki.generations(Authority.CLUSTER).all();
+        for (Generation<CertificateAuthority> one : all) {
+            boolean withdrawn = one.stage() == Stage.WITHDRAWN;
+            boolean matters = !withdrawn || one.number() > all.size() - GENERATIONS;
+            if (matters
+                    && one.value().certificate().getNotAfter().toInstant().isAfter(now)
+                    && !answers(pod, one.number(), withdrawn)) {
+                wrong.add("pod %s does not %s generation %d of the cluster authority"
+                        .formatted(pod, withdrawn ? "refuse" : "accept", one.number()));
+            }
+        }
+        if (!new TokenKeys(pods.connect(pod, pki), pki.serviceAccountKeys()).areAccepted()) {
+            wrong.add("pod " + pod + " accepts other service-account keys than it should");
+        }
+        return wrong;
+    }
+
+    /** A client whose authority the server does not name sends no certificate, and is forbidden as an anonymous one. */
+    private boolean answers(String pod, int generation, boolean withRefusal) {
+        pods.leave(pod);
+        try {
+            int code = pods.connect(pod, new KeyGenerations(pki).signingAlone(Authority.CLUSTER, generation))
+                    .send("GET", "/api/v1", "")
+                    .code();
+            return withRefusal ? code == 401 || code == 403 : code == 200;
+        } finally {
+            pods.leave(pod);
+        }
+    }
+
+    /** {@return the ConfigMaps that pods and aggregated API servers read, and that have other authorities than they should} */
+    public List<String> objects(String pod) {
+        TenantConnection api = pods.connect(pod, pki);
+        List<String> wrong = new ArrayList<>(api
+                .list(
+                        "/api/v1/configmaps?fieldSelector=metadata.name%3Dkube-root-ca.crt",
+                        map -> Optional.of(
+                                        "ConfigMap " + Models.text(map, "metadata", "namespace") + "/kube-root-ca.crt")
+                                .filter(any -> !trusts(Models.text(map, "data", "ca.crt"), Authority.CLUSTER)))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList());
+        api.get(AGGREGATION + "/" + AGGREGATION_NAME)
+                .filter(map -> !AGGREGATION_KEYS.entrySet().stream()
+                        .allMatch(entry -> trusts(Models.text(map, "data", entry.getValue()), entry.getKey())))
+                .ifPresent(map -> wrong.add("ConfigMap kube-system/" + AGGREGATION_NAME));
+        return wrong.stream()
+                .map(object -> object + " has other authorities than it should")
+                .toList();
+    }
+
+    private boolean trusts(String bundle, Authority authority) {
+        return pki.generations(authority).all().stream()
+                .filter(one ->
+                        one.value().certificate().getNotAfter().toInstant().isAfter(now))
+                .allMatch(one -> compact(bundle)
+                                .contains(compact(one.value().credential().certificatePem()))
+                        != (one.stage() == Stage.WITHDRAWN));
+    }
+
+    private static String compact(String pem) {
+        return pem.replaceAll("\\s", "");
+    }
+}

@@ -1,0 +1,95 @@
+package io.hcp.testbed.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.api.Condition;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Rotations and upgrades that objects and policies ask for. */
+class PodsChangeRequestsTest extends RequestedPods {
+    private static final String OPERATION = "TenantOperation change";
+
+    private void ask(String name, String what, Map<String, Object> request) {
+        world.applyAsOther(ClusterObject.named(Kind.OPERATION, "tenants", name)
+                .with(Map.of("tenant", "acme", what, request), "spec"));
+    }
+
+    private Optional<String> rotated() {
+        return object("TenantControlPlane acme").orElseThrow().objects("status", "conditions").stream()
+                .filter(condition -> Condition.KEYS_ROTATED.equals(condition.get("type")))
+                .map(condition -> String.valueOf(condition.get("message")))
+                .findFirst();
+    }
+
+    @Test
+    void rotate_byObjects_isPausedResumedAndDoneOnce() {
+        begin();
+        world.applyAsOther(PodsCredentialsTest.kubeconfig("jane").with("24h", "spec", "validFor"));
+        ask("change", "rotate", Map.of("overlap", "1h", "pauseAt", "Distributed"));
+        rest(Duration.ofMinutes(3));
+        assertThat(status(OPERATION, "message")).isEqualTo("stage Distributed, paused");
+        ClusterObject former = object("Secret jane.kubeconfig").orElseThrow();
+
+        ask("go-on", "rotate", Map.of("action", "Resume"));
+        rest(Duration.ofMinutes(30));
+        assertThat(status(OPERATION, "message")).isEqualTo("stage Issued");
+        assertThat(object("Secret jane.kubeconfig").orElseThrow().uid()).isNotEqualTo(former.uid());
+        rest(Duration.ofMinutes(35));
+        assertThat(status(OPERATION, "phase")).isEqualTo("Done");
+
+        world.destroy(OPERATION); // and comes back from Git
+        ask("change", "rotate", Map.of("overlap", "1h", "pauseAt", "Distributed"));
+        rest(Duration.ofMinutes(2));
+        assertThat(status(OPERATION, "phase")).isEqualTo("Done");
+        assertThat(rotated().orElseThrow()).startsWith("rotation 1 of").endsWith("is done");
+    }
+
+    @Test
+    void policy_keyIsDue_rotatesInTheWindow() {
+        String start =
+                world.time().instant().plus(Duration.ofHours(3)).toString().substring(11, 16);
+        begin(description("acme")
+                .with(Map.of("interval", "24h", "keys", List.of("FrontProxyAuthority")), "spec", "pki", "rotation")
+                .with(Map.of("start", start, "duration", "1h"), "spec", "lifecycle", "maintenanceWindow"));
+        world.time().advance(Duration.ofHours(26));
+        rest(Duration.ofMinutes(50));
+        assertThat(rotated()).isEmpty();
+
+        rest(Duration.ofMinutes(15));
+
+        assertThat(rotated()).contains("rotation 1 of [FrontProxyAuthority] is done");
+    }
+
+    @Test
+    void upgrade_byObject_takesASnapshotFirst() {
+        begin();
+        ask("change", "upgrade", Map.of("version", "1.37.2", "snapshotRecipient", KEY.recipient()));
+        rest(Duration.ofMinutes(5));
+
+        assertThat(status(OPERATION, "phase")).as(status(OPERATION, "message")).isEqualTo("Done");
+        assertThat(status("TenantControlPlane acme", "version")).isEqualTo("1.37.2");
+        assertThat(phase("acme")).isEqualTo("Ready");
+        assertThat(snapshots())
+                .singleElement()
+                .returns(Optional.of("1.35.4"), snapshot -> snapshot.text("status", "version"));
+    }
+
+    @Test
+    void upgrade_byObjectToABadRelease_failsOnce() {
+        begin();
+        world.breakPods(pod -> pod.objects("spec", "containers").toString().contains(":v1.36.3"));
+        ask("change", "upgrade", Map.of("version", "1.36.3"));
+        rest(Duration.ofMinutes(20));
+
+        assertThat(status(OPERATION, "phase")).isEqualTo("Failed");
+        assertThat(status(OPERATION, "message")).contains("is not ready");
+        assertThat(status("TenantControlPlane acme", "version")).isEqualTo("1.35.4");
+        assertThat(phase("acme")).isEqualTo("Ready");
+    }
+}
