@@ -454,8 +454,8 @@ spec:
                         type: object
                     type: object
                   kmsPlugin:
-                    description: The KMS v2 plugin for encryptionAtRest.provider kms,
-                      beside each API server.
+                    description: The KMS v2 plugin for encryptionAtRest.kms, beside
+                      each API server.
                     properties:
                       image:
                         description: The whole name of the image.
@@ -1035,8 +1035,11 @@ spec:
                         - secretbox
                         - aesgcm
                         - aescbc
-                        - kms
                         type: string
+                      kms:
+                        description: Has controlPlane.kmsPlugin encrypt in place of
+                          the provider.
+                        type: boolean
                       resources:
                         description: What is encrypted, for example configmaps or
                           widgets.example.com; default secrets.

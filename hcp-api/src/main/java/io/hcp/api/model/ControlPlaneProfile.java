@@ -61,7 +61,7 @@ public abstract class ControlPlaneProfile implements WithControlPlaneProfile {
         return SidecarProfile.builder().build();
     }
 
-    /** {@return the plugin for {@link EncryptionProvider#KMS}; default none; not on the local backend} */
+    /** {@return the plugin for {@link EncryptionAtRest#kms()}; default none; not on the local backend} */
     public abstract Optional<KmsPlugin> kmsPlugin();
 
     /** {@return where its pods run, and what is written on them; not on the local backend} */

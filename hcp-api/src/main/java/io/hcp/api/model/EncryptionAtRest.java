@@ -29,6 +29,12 @@ public abstract class EncryptionAtRest implements WithEncryptionAtRest {
         return EncryptionProvider.SECRETBOX;
     }
 
+    /** {@return whether {@link ControlPlaneProfile#kmsPlugin()} encrypts in place of the provider; default false} */
+    @Value.Default
+    public boolean kms() {
+        return false;
+    }
+
     /**
      * Which resources, with their API group if it is not the core group.
      *

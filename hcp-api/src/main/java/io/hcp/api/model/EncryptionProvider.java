@@ -11,9 +11,7 @@ public enum EncryptionProvider {
     /** AES-256 with GCM and random nonces: its key has to be changed every 200,000 writes. */
     AESGCM("aesgcm"),
     /** AES-256 with CBC: open to padding oracle attacks, for environments that allow AES only. */
-    AESCBC("aescbc"),
-    /** KMS v2: the key is in a key management service, which {@link ControlPlaneProfile#kmsPlugin()} asks. */
-    KMS("kms");
+    AESCBC("aescbc");
 
     private final String text;
 

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.immutables.value.Value;
 
 /**
- * A KMS v2 plugin that runs beside each API server, for {@link EncryptionProvider#KMS}. It has to stay as long as objects may be
+ * A KMS v2 plugin that runs beside each API server, for {@link EncryptionAtRest#kms()}. It has to stay as long as objects may be
  * encrypted with it. Immutable and thread-safe.
  *
  * @see <a href="https://kubernetes.io/docs/tasks/administer-cluster/kms-provider/">Using a KMS provider for data encryption</a>

@@ -22,6 +22,10 @@ final class MaintenanceSamples {
                                 plugin("args", p -> p.addArg("--key=tenants")),
                                 plugin("socket", p -> {}),
                                 plugin("secretName", p -> p.secretName("vault")),
+                                new FieldSample(
+                                        "spec.kubernetes.encryptionAtRest.kms",
+                                        tenant -> withPlugin(tenant, p -> {})
+                                                .withKubernetes(k -> k.encryptionAtRest(e -> e.kms(true)))),
                                 policy("interval", p -> {}),
                                 policy("keys", p -> p.addKey(RotatedKey.SERVICE_ACCOUNT_KEY)),
                                 policy("overlap", p -> p.overlap(Duration.ofDays(7))),

@@ -8,7 +8,6 @@ import io.hcp.api.ControlPlane;
 import io.hcp.api.RotationStatus;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
-import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.RotationStage;
 import io.hcp.api.model.TenantControlPlane;
@@ -239,8 +238,7 @@ class PodsRotationTest {
     void apply_kmsAndBack_keepsThePluginUntilARotation() {
         TenantControlPlane beside = RotatedPods.ACME.withControlPlane(
                 c -> c.kmsPlugin(p -> p.image("example.com/kms:1").socket("/var/run/kms/kms.sock")));
-        pods.on(hcp -> hcp.apply(
-                        beside.withKubernetes(k -> k.encryptionAtRest(e -> e.provider(EncryptionProvider.KMS))))
+        pods.on(hcp -> hcp.apply(beside.withKubernetes(k -> k.encryptionAtRest(e -> e.kms(true))))
                 .awaitReady(LIMIT));
         assertThat(pods.keys.ofReplicas("config.encryption.yaml"))
                 .singleElement()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.hcp.api.ControlPlane;
-import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
@@ -63,8 +62,8 @@ class KmsProof {
             .build();
     private static final TenantControlPlane BESIDE = LOCAL.withControlPlane(
             c -> c.kmsPlugin(p -> p.image(IMAGE).addArg(SOCKET).socket(SOCKET).secretName("kms")));
-    private static final TenantControlPlane KMS = BESIDE.withKubernetes(
-            k -> k.encryptionAtRest(e -> e.provider(EncryptionProvider.KMS).addResource("*.*")));
+    private static final TenantControlPlane KMS =
+            BESIDE.withKubernetes(k -> k.encryptionAtRest(e -> e.kms(true).addResource("*.*")));
     private static final String DEFINITION = """
             apiVersion: apiextensions.k8s.io/v1
             kind: CustomResourceDefinition

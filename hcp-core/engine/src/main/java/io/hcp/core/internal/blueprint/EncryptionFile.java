@@ -69,6 +69,7 @@ public final class EncryptionFile {
      */
     public static boolean isSame(Optional<EncryptionAtRest> one, Optional<EncryptionAtRest> other) {
         return one.map(EncryptionAtRest::provider).equals(other.map(EncryptionAtRest::provider))
+                && one.map(EncryptionAtRest::kms).equals(other.map(EncryptionAtRest::kms))
                 && one.map(EncryptionState::resourcesOf).equals(other.map(EncryptionState::resourcesOf));
     }
 }

@@ -36,7 +36,7 @@ public record EncryptionState(List<String> keys, List<String> resources) {
      * @return for example {@code secretbox-1}
      */
     public String keyFor(EncryptionAtRest wanted) {
-        if (wanted.provider() == EncryptionProvider.KMS) {
+        if (wanted.kms()) {
             return KMS_KEY;
         }
         return keys.stream()
@@ -84,9 +84,7 @@ public record EncryptionState(List<String> keys, List<String> resources) {
      * @return the state with the key
      */
     public EncryptionState adding(Optional<EncryptionAtRest> wanted, int number) {
-        EncryptionProvider provider = wanted.map(EncryptionAtRest::provider)
-                .filter(known -> known != EncryptionProvider.KMS)
-                .orElse(EncryptionProvider.SECRETBOX);
+        EncryptionProvider provider = wanted.map(EncryptionAtRest::provider).orElse(EncryptionProvider.SECRETBOX);
         return new EncryptionState(joined(keys, List.of(provider + "-" + number)), resources);
     }
 

@@ -37,6 +37,7 @@ class EncryptionStateTest {
                         ? Optional.empty()
                         : Optional.of(EncryptionAtRest.builder()
                                 .provider(seed.oneOf(List.of(EncryptionProvider.values())))
+                                .kms(seed.random().nextInt(4) == 0)
                                 .resources(seed.oneOf(CHOICES))
                                 .build());
                 state = state.with(wanted);

@@ -3,7 +3,6 @@ package io.hcp.core.internal.spec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.error.Problem;
-import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.TenantControlPlane;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ class KmsRulesTest {
     private static final TenantControlPlane KMS = TenantControlPlane.builder()
             .name("acme")
             .kubernetesVersion("1.36.3")
-            .kubernetes(k -> k.encryptionAtRest(e -> e.provider(EncryptionProvider.KMS)))
+            .kubernetes(k -> k.encryptionAtRest(e -> e.kms(true)))
             .build();
 
     private static List<String> problems(String socket) {

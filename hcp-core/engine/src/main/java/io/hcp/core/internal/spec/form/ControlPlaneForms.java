@@ -114,7 +114,7 @@ final class ControlPlaneForms {
                             (b, p) -> b.konnectivityServer(p)),
                     Field.optional(
                             "kmsPlugin",
-                            "The KMS v2 plugin for encryptionAtRest.provider kms, beside each API server.",
+                            "The KMS v2 plugin for encryptionAtRest.kms, beside each API server.",
                             KMS_PLUGIN,
                             ControlPlaneProfile::kmsPlugin,
                             (b, p) -> b.kmsPlugin(p)),

@@ -39,6 +39,11 @@ final class KubernetesForm {
                             Codecs.oneOf(EncryptionProvider.values()),
                             e -> Optional.of(e.provider()).filter(p -> p != EncryptionProvider.SECRETBOX),
                             (b, provider) -> b.provider(provider)),
+                    Field.flag(
+                            "kms",
+                            "Has controlPlane.kmsPlugin encrypt in place of the provider.",
+                            EncryptionAtRest::kms,
+                            (b, on) -> b.kms(on)),
                     Field.many(
                             "resources",
                             "What is encrypted, for example configmaps or widgets.example.com; default secrets.",

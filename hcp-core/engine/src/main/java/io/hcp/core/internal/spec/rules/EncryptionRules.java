@@ -2,7 +2,7 @@ package io.hcp.core.internal.spec.rules;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
-import io.hcp.api.model.EncryptionProvider;
+import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.core.internal.blueprint.EncryptionState;
@@ -97,14 +97,14 @@ public final class EncryptionRules {
     private static void plugin(TenantControlPlane tenant, Problems problems) {
         boolean wanted = tenant.kubernetes()
                 .encryptionAtRest()
-                .filter(encryption -> encryption.provider() == EncryptionProvider.KMS)
+                .filter(EncryptionAtRest::kms)
                 .isPresent();
         if (wanted && tenant.controlPlane().kmsPlugin().isEmpty()) {
             problems.add(
                     "KmsPluginMissing",
                     PLUGIN,
                     "(none)",
-                    "describe the plugin by image and socket, or use another provider");
+                    "describe the plugin by image and socket, or leave encryptionAtRest.kms out");
         }
         tenant.controlPlane().kmsPlugin().ifPresent(plugin -> {
             if (!plugin.image().matches("\\S+")) {
@@ -143,7 +143,7 @@ public final class EncryptionRules {
                             "KmsPluginMissing",
                             PLUGIN,
                             "(none)",
-                            "describe the plugin: stored objects are encrypted with it. It can go after a rotation of EncryptionKeys with another provider"));
+                            "describe the plugin: stored objects are encrypted with it. It can go after a rotation of EncryptionKeys without encryptionAtRest.kms"));
         }
     }
 }
