@@ -46,8 +46,18 @@ class PodsChangeRequestsTest extends RequestedPods {
         world.destroy(OPERATION); // and comes back from Git
         ask("change", "rotate", Map.of("overlap", "1h", "pauseAt", "Distributed"));
         rest(Duration.ofMinutes(2));
-        assertThat(status(OPERATION, "phase")).isEqualTo("Done");
+        assertThat(status(OPERATION, "phase")).isEqualTo("Failed");
+        assertThat(status(OPERATION, "message")).contains("nothing was done", "rotation 1");
         assertThat(rotated().orElseThrow()).startsWith("rotation 1 of").endsWith("is done");
+
+        world.destroy(OPERATION);
+        ask("change", "rotate", Map.of("pauseAt", "Requested"));
+        rest(Duration.ofMinutes(1));
+        world.destroy("TenantOperation go-on");
+        ask("go-on", "rotate", Map.of("action", "Resume"));
+        rest(Duration.ofMinutes(1));
+        assertThat(status("TenantOperation go-on", "message")).contains("nothing was done", "rotation 1");
+        assertThat(rotated().orElseThrow()).startsWith("rotation 2 of").endsWith("waits to be resumed");
     }
 
     @Test

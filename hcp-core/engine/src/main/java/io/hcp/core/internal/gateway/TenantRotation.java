@@ -1,5 +1,6 @@
 package io.hcp.core.internal.gateway;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.RotationStatus;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.plan.Plan;
@@ -43,8 +44,10 @@ public interface TenantRotation {
      *
      * @param action how
      * @param request as for {@link #start}
+     * @return the number of the rotation
      */
-    void control(Action action, Optional<String> request);
+    @CanIgnoreReturnValue
+    int control(Action action, Optional<String> request);
 
     /** {@return how the present or last rotation stands; empty if there never was one} */
     Optional<RotationStatus> status();

@@ -65,8 +65,8 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
     }
 
     @Override
-    public void control(Action action, Optional<String> request) {
-        int unused = change(request, (tenant, last) -> {
+    public int control(Action action, Optional<String> request) {
+        return change(request, (tenant, last) -> {
             RotationState state = last.orElseThrow(() -> new HcpException(
                     ErrorKind.NOT_FOUND, "tenant \"" + cache.names().tenant() + "\" has no rotation", "start one"));
             return switch (action) {

@@ -61,7 +61,10 @@ public record ChangeRequests(
                 .filter(one -> request.asked(ROTATE, ACTION).equals(Optional.of(one.toString())))
                 .findFirst();
         if (action.isPresent()) {
-            rotation.control(action.get(), id);
+            int affected = rotation.control(action.get(), id);
+            if (request.isUntouched() && rotation.status().orElseThrow().number() != affected) {
+                throw repeated(affected);
+            }
             return Optional.empty();
         }
         int number = rotation.start(
@@ -73,12 +76,23 @@ public record ChangeRequests(
                     "rotation " + number + " was taken back",
                     "ask for another one by a TenantOperation of another name");
         }
-        return status.filter(found -> found.stage() != RotationStage.DONE)
-                .map(found -> "stage " + found.stage() + (found.paused() ? ", paused" : "")
-                        + found.users().stream()
-                                .limit(3)
-                                .map(user -> "; still used by " + user)
-                                .collect(Collectors.joining()));
+        Optional<RotationStatus> open = status.filter(found -> found.stage() != RotationStage.DONE);
+        if (open.isEmpty() && request.isUntouched()) {
+            throw repeated(number);
+        }
+        return open.map(found -> "stage " + found.stage() + (found.paused() ? ", paused" : "")
+                + found.users().stream()
+                        .limit(3)
+                        .map(user -> "; still used by " + user)
+                        .collect(Collectors.joining()));
+    }
+
+    /** After a second leak, "Done" would be taken for a second revocation. */
+    private static HcpException repeated(int number) {
+        return new HcpException(
+                ErrorKind.BLOCKED,
+                "nothing was done: a TenantOperation of this name and content has had its effect on rotation " + number,
+                "ask again by a TenantOperation of another name");
     }
 
     private Optional<String> upgrade(Request request, Lease lease) {

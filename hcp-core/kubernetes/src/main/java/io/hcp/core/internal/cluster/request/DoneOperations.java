@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -85,6 +86,10 @@ final class DoneOperations {
         String asked = operation.object().name()
                 + "\n" + operation.asked("restore", "snapshot").orElse("")
                 + "\n" + operation.asked("restore", "moment").orElse("");
+        Map<String, Object> rotate = operation.object().object("spec", "rotate");
+        if (!rotate.isEmpty()) {
+            asked += "\n" + new TreeMap<>(rotate);
+        }
         return UUID.nameUUIDFromBytes(asked.getBytes(StandardCharsets.UTF_8)).toString();
     }
 }
