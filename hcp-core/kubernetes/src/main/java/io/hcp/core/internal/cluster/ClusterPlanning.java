@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster;
 
-import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
@@ -37,10 +36,7 @@ record ClusterPlanning(TenantCache cache, UnderCluster cluster, Time time) {
         TenantManifests manifests = new TenantManifests(cache, cluster, time);
         if (isChange) {
             new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
-            wanted.controlPlane()
-                    .kmsPlugin()
-                    .flatMap(KmsPlugin::secretName)
-                    .ifPresent(new ProvidedSecrets(cluster, time)::requireForPlugin);
+            new ProvidedSecrets(cluster, time).requireForPlugin(wanted);
         }
         manifests.requireAdded(wanted, found);
         manifests.check(wanted);

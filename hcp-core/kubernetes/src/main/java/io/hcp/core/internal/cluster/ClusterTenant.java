@@ -11,7 +11,6 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.Component;
-import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.KubeconfigRequest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
@@ -204,10 +203,7 @@ final class ClusterTenant implements BuiltInTenant {
                 .resolve(
                         new Snapshots(cache, cluster, time, random).wanted(restoration, all),
                         Optional.of(restoration.head().tenant()));
-        wanted.controlPlane()
-                .kmsPlugin()
-                .flatMap(KmsPlugin::secretName)
-                .ifPresent(new ProvidedSecrets(cluster, time)::requireForPlugin);
+        new ProvidedSecrets(cluster, time).requireForPlugin(wanted);
         StorePart.requireFits(
                 cache.stores(), wanted, restoration, all.own().isEmpty(), cluster.serverTime(time.instant()));
         Found running = all.own().isEmpty() ? all : observation.withWorkloadsOfPods(all);

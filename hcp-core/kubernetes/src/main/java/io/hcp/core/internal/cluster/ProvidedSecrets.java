@@ -4,6 +4,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.ProvidedAuthorities;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -90,7 +91,11 @@ record ProvidedSecrets(UnderCluster cluster, Time time) implements StoreAccess.S
     }
 
     /** Any image can be the KMS plugin, so that it gets only a Secret that is meant for one. */
-    void requireForPlugin(String name) {
+    void requireForPlugin(TenantControlPlane tenant) {
+        tenant.controlPlane().kmsPlugin().flatMap(KmsPlugin::secretName).ifPresent(this::requireKmsType);
+    }
+
+    private void requireKmsType(String name) {
         if (cluster.objects()
                 .get(Kind.SECRET, name)
                 .flatMap(secret -> secret.text("type"))
