@@ -11,6 +11,7 @@ import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.CertificateBlueprint;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.ShortList;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.plan.RotationSchedule;
@@ -31,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * The steps of a rotation. Each records its stage before it changes anything, and can be repeated. One that finds the rotation paused or
@@ -48,7 +48,6 @@ record RotationSteps(StepContext step) {
 
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
     private static final Duration CHECK_PAUSE = Duration.ofSeconds(3);
-    private static final int SHOWN = 5;
 
     String begin() {
         Optional<RotationState> last = record().read();
@@ -121,7 +120,7 @@ record RotationSteps(StepContext step) {
         RotationState state = expect(RotationStage.ISSUING);
         List<String> left = renewNodes(state);
         advance(state, found -> found.in(RotationStage.ISSUED));
-        return left.isEmpty() ? "all are updated" : left.size() + " are not updated: " + shown(left, ", ");
+        return left.isEmpty() ? "all are updated" : left.size() + " are not updated: " + ShortList.ofNames(left, ShortList.FEW);
     }
 
     private List<String> renewNodes(RotationState state) {
@@ -161,7 +160,7 @@ record RotationSteps(StepContext step) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "the old keys are not withdrawn, since %d nodes or tokens still use them: %s"
-                            .formatted(users.size(), shown(users, "; ")),
+                            .formatted(users.size(), ShortList.ofClauses(users, ShortList.FEW)),
                     "run these commands in the tenant, or delete what is gone for good; then reconcile it. To lock them out, withdraw now");
         }
         return "there are none";
@@ -207,7 +206,7 @@ record RotationSteps(StepContext step) {
                 found -> found.leaving(left.stream().map(node -> "node " + node).toList())
                         .in(RotationStage.DONE));
         return checked + " refuse the withdrawn keys"
-                + (left.isEmpty() ? "" : "; not updated are nodes " + shown(left, ", "));
+                + (left.isEmpty() ? "" : "; not updated are nodes " + ShortList.ofNames(left, ShortList.FEW));
     }
 
     private List<String> withdrawFromNodes(RotationState state) {
@@ -233,7 +232,7 @@ record RotationSteps(StepContext step) {
             if (step.time().left(deadline).isZero()) {
                 throw new HcpException(
                         ErrorKind.COMPONENT_FAILED,
-                        shown(wrong, "; "),
+                        ShortList.ofClauses(wrong, ShortList.FEW),
                         "delete these pods, or see what keeps kube-controller-manager from writing these ConfigMaps; then reconcile the tenant");
             }
             StepActivity.show(wrong.get(0));
@@ -308,11 +307,6 @@ record RotationSteps(StepContext step) {
 
     private Instant now() {
         return step.cluster().serverTime(step.time().instant());
-    }
-
-    private static String shown(List<String> all, String separator) {
-        return all.stream().limit(SHOWN).collect(Collectors.joining(separator))
-                + (all.size() > SHOWN ? " and more" : "");
     }
 
     private HcpException changed() {

@@ -5,6 +5,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.Observation.Found;
+import io.hcp.core.internal.cluster.form.ShortList;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.manifests.ManifestApplier;
 import io.hcp.core.internal.cluster.manifests.ManifestSet;
@@ -118,8 +119,7 @@ record TenantManifests(TenantCache cache, UnderCluster cluster, Time time) {
     }
 
     private static String names(List<?> all) {
-        return all.stream().limit(NAMED).map(Object::toString).collect(Collectors.joining(", "))
-                + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");
+        return ShortList.ofNames(all, NAMED);
     }
 
     private static void requireNotCancelled(HcpException failure) {

@@ -9,6 +9,7 @@ import io.hcp.api.model.Upgrade;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.form.ShortList;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.spec.SpecValidator;
@@ -32,7 +33,6 @@ record UpgradePreflight(TenantCache cache, UnderCluster cluster) {
     private static final int KUBELET_SKEW = 3;
 
     private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,3})\\b.*");
-    private static final int SHOWN = 5;
 
     /** Returns the flags, gates and plugins of a description that one of the versions refuses, unless it is refused today. */
     static List<Obstacle> ofDescription(TenantControlPlane tenant, List<KubernetesVersion> path) {
@@ -66,7 +66,8 @@ record UpgradePreflight(TenantCache cache, UnderCluster cluster) {
         if (!missing.isEmpty()) {
             return List.of(new Obstacle(
                     ErrorKind.BLOCKED,
-                    "tenant \"%s\" is not ready: it waits for %s".formatted(tenant.name(), shown(missing)),
+                    "tenant \"%s\" is not ready: it waits for %s"
+                            .formatted(tenant.name(), ShortList.ofNames(missing, ShortList.FEW)),
                     "see its status, and upgrade once it is ready"));
         }
         TenantConnection api = cluster.pods().connect(pods.get(0).name(), replicas.authorities());
@@ -91,7 +92,7 @@ record UpgradePreflight(TenantCache cache, UnderCluster cluster) {
         return Optional.of(new Obstacle(
                         ErrorKind.BLOCKED,
                         "%d kubelets are too old for Kubernetes %s: %s"
-                                .formatted(old.size(), version.minorVersion(), shown(old)),
+                                .formatted(old.size(), version.minorVersion(), ShortList.ofNames(old, ShortList.FEW)),
                         "upgrade them to 1." + oldest
                                 + " or later, but not beyond the tenant's version, or delete their nodes"))
                 .filter(any -> !old.isEmpty());
@@ -132,7 +133,7 @@ record UpgradePreflight(TenantCache cache, UnderCluster cluster) {
                                 used.removedIn(),
                                 writers.isEmpty()
                                         ? "an audit log names the readers, by annotation k8s.io/removed-release"
-                                        : "written by " + shown(writers)),
+                                        : "written by " + ShortList.ofNames(writers, ShortList.FEW)),
                 "move these clients to a version that stays, then upgrade with ignoreRemovedApis");
     }
 
@@ -143,9 +144,5 @@ record UpgradePreflight(TenantCache cache, UnderCluster cluster) {
                         .map(entry -> Models.text(entry, "manager"))
                         .toList()
                 : List.of();
-    }
-
-    private static String shown(List<String> all) {
-        return all.stream().limit(SHOWN).collect(Collectors.joining(", ")) + (all.size() > SHOWN ? " and more" : "");
     }
 }

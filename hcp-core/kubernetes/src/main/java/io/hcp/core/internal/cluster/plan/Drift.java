@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.plan;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.Quantity;
+import io.hcp.core.internal.cluster.form.ShortList;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,9 +77,7 @@ public final class Drift {
 
     /** Names the first paths. */
     static String text(List<String> paths) {
-        String shown = paths.stream().limit(SHOWN_PATHS).collect(Collectors.joining(", "));
-        return "differs in " + shown
-                + (paths.size() > SHOWN_PATHS ? " and " + (paths.size() - SHOWN_PATHS) + " more" : "");
+        return "differs in " + ShortList.ofNames(paths, SHOWN_PATHS);
     }
 
     @SuppressWarnings("unchecked")

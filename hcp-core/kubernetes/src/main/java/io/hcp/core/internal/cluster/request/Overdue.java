@@ -1,9 +1,9 @@
 package io.hcp.core.internal.cluster.request;
 
+import io.hcp.core.internal.cluster.form.ShortList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * A tenant whose snapshot should have been taken long ago.
@@ -17,9 +17,7 @@ record Overdue(String tenant, Optional<Instant> last, boolean ready) {
     private static final int SHOWN = 20;
 
     static String message(List<Overdue> all) {
-        String shown = all.stream().limit(SHOWN).map(Overdue::text).collect(Collectors.joining("; "));
-        return shown
-                + (all.size() > SHOWN ? "; and of %d more".formatted(all.size() - SHOWN) : "")
+        return ShortList.ofClauses(all.stream().map(Overdue::text).toList(), SHOWN)
                 + ". Remedy: see what kubectl get tenantsnapshots,tenantcontrolplanes says of them";
     }
 

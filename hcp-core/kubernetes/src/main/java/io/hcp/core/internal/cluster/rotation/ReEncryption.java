@@ -4,6 +4,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.form.ShortList;
 import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.progress.StepActivity;
@@ -22,8 +23,6 @@ import java.util.stream.Collectors;
  * @param api the tenant
  */
 public record ReEncryption(TenantConnection api) {
-
-    private static final int SHOWN = 5;
 
     /** A resource, and the path of its group and version. */
     private record Served(String prefix, String name) {
@@ -70,9 +69,7 @@ public record ReEncryption(TenantConnection api) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "the old encryption keys stay, since %d objects could not be written again: %s"
-                            .formatted(
-                                    refused.size(),
-                                    refused.stream().limit(SHOWN).collect(Collectors.joining("; "))),
+                            .formatted(refused.size(), ShortList.ofClauses(refused, ShortList.FEW)),
                     "correct or delete these objects, or the webhook or policy that refuses them; then reconcile the tenant");
         }
         return count;

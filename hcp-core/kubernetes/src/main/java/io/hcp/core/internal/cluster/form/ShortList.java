@@ -1,0 +1,27 @@
+package io.hcp.core.internal.cluster.form;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The first items of a list and the number of the others, for a message or a status. Pure. */
+public final class ShortList {
+    /** How many items a message usually has room for. */
+    public static final int FEW = 5;
+
+    private ShortList() {}
+
+    /** {@return for example {@code a, b and 3 more}} */
+    public static String ofNames(List<?> all, int most) {
+        return join(all, most, ", ", " and ");
+    }
+
+    /** {@return for example {@code a is late; b is lost; and 3 more}} */
+    public static String ofClauses(List<?> all, int most) {
+        return join(all, most, "; ", "; and ");
+    }
+
+    private static String join(List<?> all, int most, String separator, String beforeRest) {
+        return all.stream().limit(most).map(Object::toString).collect(Collectors.joining(separator))
+                + (all.size() > most ? beforeRest + (all.size() - most) + " more" : "");
+    }
+}
