@@ -16,7 +16,6 @@ import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.pki.SecretTexts;
 import io.hcp.core.internal.cluster.plan.RotationSchedule;
 import io.hcp.core.internal.cluster.record.RotationState;
-import io.hcp.core.internal.cluster.rotation.NodeUpdates;
 import io.hcp.core.internal.cluster.rotation.ReEncryption;
 import io.hcp.core.internal.cluster.rotation.TrustCheck;
 import io.hcp.core.internal.progress.StepActivity;
@@ -30,7 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -42,9 +40,6 @@ record RotationSteps(StepContext step) {
             RotatedKey.CLUSTER_AUTHORITY, Authority.CLUSTER,
             RotatedKey.ETCD_AUTHORITY, Authority.ETCD,
             RotatedKey.FRONT_PROXY_AUTHORITY, Authority.FRONT_PROXY);
-
-    /** A restarted kubelet writes new tokens at once, and client-go reads them within a minute. */
-    private static final Duration TOKEN_RELOAD = Duration.ofSeconds(90);
 
     private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
     private static final Duration CHECK_PAUSE = Duration.ofSeconds(3);
@@ -118,32 +113,11 @@ record RotationSteps(StepContext step) {
 
     String updateNodes() {
         RotationState state = expect(RotationStage.ISSUING);
-        List<String> left = renewNodes(state);
+        List<String> left = new RotationNodes(step, state).renew(now());
         advance(state, found -> found.in(RotationStage.ISSUED));
-        return left.isEmpty() ? "all are updated" : left.size() + " are not updated: " + ShortList.ofNames(left, ShortList.FEW);
-    }
-
-    private List<String> renewNodes(RotationState state) {
-        NodeUpdates nodes = users(state).renewal();
-        List<String> outdated = nodes.outdated(users(state).newSince(now()));
-        List<String> left = update(state, nodes, outdated);
-        if (left.size() < outdated.size()
-                && state.replaces(RotatedKey.SERVICE_ACCOUNT_KEY)
-                && !state.request().revoke()) {
-            StepActivity.show("waiting for pods to read their new tokens");
-            step.time().pause(TOKEN_RELOAD);
-        }
-        return left;
-    }
-
-    /** Returns the nodes that are not updated. */
-    private List<String> update(RotationState state, NodeUpdates nodes, List<String> outdated) {
-        if (outdated.isEmpty()) {
-            return outdated;
-        }
-        nodes.publish();
-        Set<String> updated = Set.copyOf(state.hasNodeJobs() ? nodes.run(outdated, step.time()) : List.of());
-        return outdated.stream().filter(node -> !updated.contains(node)).toList();
+        return left.isEmpty()
+                ? "all are updated"
+                : left.size() + " are not updated: " + ShortList.ofNames(left, ShortList.FEW);
     }
 
     String findUsers() {
@@ -154,8 +128,8 @@ record RotationSteps(StepContext step) {
             state = expect(RotationStage.ISSUED);
         }
         Instant begun = now();
-        List<String> unused = renewNodes(state);
-        List<String> users = users(state).list(begun);
+        List<String> unused = new RotationNodes(step, state).renew(begun);
+        List<String> users = new OldKeyUsers(step.cache(), step.cluster(), state).list(begun);
         if (!users.isEmpty() && !state.request().revoke()) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
@@ -197,21 +171,13 @@ record RotationSteps(StepContext step) {
     String checkWithdrawal() {
         RotationState state = expect(RotationStage.WITHDRAWING);
         String checked = check(state);
-        List<String> left =
-                state.replaces(RotatedKey.CLUSTER_AUTHORITY) && state.issuedAt().isPresent()
-                        ? withdrawFromNodes(state)
-                        : List.of();
+        List<String> left = new RotationNodes(step, state).withdraw(now());
         advance(
                 state,
                 found -> found.leaving(left.stream().map(node -> "node " + node).toList())
                         .in(RotationStage.DONE));
         return checked + " refuse the withdrawn keys"
                 + (left.isEmpty() ? "" : "; not updated are nodes " + ShortList.ofNames(left, ShortList.FEW));
-    }
-
-    private List<String> withdrawFromNodes(RotationState state) {
-        NodeUpdates nodes = users(state).withdrawal();
-        return update(state, nodes, nodes.outdated(now()));
     }
 
     /** The ConfigMaps follow once a new controller manager leads. Nobody in the tenant can hold up a revocation with them. */
@@ -299,10 +265,6 @@ record RotationSteps(StepContext step) {
 
     private RotationRecord record() {
         return new RotationRecord(step.cache(), step.cluster(), step.time());
-    }
-
-    private OldKeyUsers users(RotationState state) {
-        return new OldKeyUsers(step.cache(), step.cluster(), state);
     }
 
     private Instant now() {
