@@ -252,6 +252,14 @@ final class ClusterJournal implements Journal {
         }
     }
 
+    /** Writes the status now, with the tenant's present record, for a step that depends on it being stored. */
+    void writeNow() {
+        synchronized (this) {
+            untold.changed();
+        }
+        flush();
+    }
+
     /** Forgets what was told of a tenant that is gone. */
     synchronized void forget() {
         facts = StatusFacts.NONE;

@@ -8,7 +8,6 @@ import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.plan.ClusterTask;
-import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.Set;
@@ -58,8 +57,7 @@ record UpgradeSteps(StepContext step) {
             throw takeBack(state(), version);
         }
         String replicas = convergence().run(described(version));
-        // The journal would write it only after this step, and no later plan awaits a rollout.
-        step.cache().resource().editStatus(step.lease(), own -> own.with(version.toString(), "status", "version"));
+        step.cache().journal().writeNow(); // no later plan awaits a rollout, which is what notes the version
         record(UpgradeState::advanced);
         return replicas;
     }
@@ -91,12 +89,14 @@ record UpgradeSteps(StepContext step) {
 
     /** The definition lets the version go back only to the one that the status says was served last. */
     private HcpException takeBack(UpgradeState state, KubernetesVersion failed) {
-        TenantResource resource = step.cache().resource();
-        resource.editRecord(
-                step.lease(),
-                tenant -> tenant.withSpec(described(state.reached())).asServed().withSpec(tenant.spec()));
-        resource.editStatus(
-                step.lease(), own -> own.with(new OwnObject(own).keptText().orElseThrow(), "status", "record"));
+        step.cache()
+                .resource()
+                .editRecord(
+                        step.lease(),
+                        tenant -> tenant.withSpec(described(state.reached()))
+                                .asServed()
+                                .withSpec(tenant.spec()));
+        step.cache().journal().writeNow();
         StepContext former = describe(state.reached());
         String unused =
                 former.apply(former.desired().controlPlane()) + convergence().run(described(state.reached()));
