@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.api.model.RotationStage;
 import io.hcp.testbed.cluster.PodsCrashTrials.Scenario;
 import io.hcp.testbed.cluster.PodsCrashTrials.Undisturbed;
+import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
 import java.util.EnumSet;
@@ -64,16 +65,22 @@ class PodsHistoriesProof {
     void upgrade_killedAtEachWrite_isFinishedOrTakenBack(TestReporter reporter) {
         int crashes = 0;
         for (boolean fails : List.of(false, true)) {
-            for (long write = 1; killsUpgrade(write, fails); write++) {
-                crashes++;
-            }
+            crashes += killUpgradeAtEachWrite(fails);
         }
         Figure.publish(reporter, crashes + " crashes of an upgrade");
     }
 
-    private static boolean killsUpgrade(long write, boolean fails) {
-        try (UpgradedPods pods = new UpgradedPods()) {
-            return pods.kill(write, fails);
+    private static int killUpgradeAtEachWrite(boolean fails) {
+        int crashes = 0;
+        for (long write = 1; ; write++) {
+            try (UpgradedPods pods = new UpgradedPods()) {
+                FakeUnderCluster victim = pods.kill(write, fails);
+                if (victim.isCrashed()) {
+                    crashes++;
+                } else if (victim.writes() < write) {
+                    return crashes;
+                }
+            }
         }
     }
 

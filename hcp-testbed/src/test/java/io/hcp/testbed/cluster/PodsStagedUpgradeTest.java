@@ -169,6 +169,6 @@ class PodsStagedUpgradeTest extends UpgradedPods {
     @ParameterizedTest
     @CsvSource({"9, false", "20, true", "40, false", "55, false", "56, false"})
     void start_killedAtAWrite_isFinishedOrTakenBack(long write, boolean fails) {
-        assertThat(kill(write, fails)).isTrue();
+        assertThat(kill(write, fails).isCrashed()).isTrue();
     }
 }

@@ -56,8 +56,8 @@ class UpgradedPods implements AutoCloseable {
                 .contains("v" + version);
     }
 
-    /** Returns false if there were fewer writes. */
-    boolean kill(long write, boolean fails) {
+    /** Returns the JVM that was to be killed. It survives if there were fewer writes, or if that one was refused. */
+    FakeUnderCluster kill(long write, boolean fails) {
         hcp.apply(ACME.withKubernetesVersion("1.36.3")).awaitReady(LIMIT);
         world.breakPods(pod -> fails && runs(pod, ":v1.37.2"));
         FakeUnderCluster victim = world.open().crashAt(write, true);
@@ -73,6 +73,6 @@ class UpgradedPods implements AutoCloseable {
             assertThat(e).as("write %d", write).hasMessageContaining("was taken back");
         }
         assertRuns(fails ? "1.36.3" : "1.37.2", fails ? "3.6" : "3.7");
-        return victim.isCrashed();
+        return victim;
     }
 }
