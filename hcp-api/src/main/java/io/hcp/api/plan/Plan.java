@@ -66,12 +66,13 @@ public record Plan(
     /**
      * Returns why the present state cannot be had back once the plan is carried out.
      *
-     * @return a reason for each step from which there is no way back; empty if applying the old description undoes it all
+     * @return the reasons of the steps from which there is no way back, each once; empty if applying the old description undoes it all
      */
     public List<String> irreversible() {
         return steps.stream()
                 .map(PlanStep::irreversible)
                 .flatMap(Optional::stream)
+                .distinct()
                 .toList();
     }
 
