@@ -48,7 +48,7 @@ public final class Rotations {
      *     HostedControlPlanes#reconcile} does, and then it is recorded
      */
     public Operation start(String tenant, Rotation rotation) {
-        int unused = of(tenant).start(rotation, Optional.empty());
+        of(tenant).start(rotation, Optional.empty());
         return engine.reconcileAnew(tenant);
     }
 

@@ -61,6 +61,37 @@ class PodsChangeRequestsTest extends RequestedPods {
     }
 
     @Test
+    void rotate_actionComesBackWithinTheRotation_fails() {
+        begin();
+        ask("change", "rotate", Map.of("pauseAt", "Distributed"));
+        ask("stop", "rotate", Map.of("action", "Pause"));
+        rest(Duration.ofSeconds(10));
+        assertThat(status("TenantOperation stop", "phase")).isEqualTo("Done");
+
+        world.destroy("TenantOperation stop");
+        ask("stop", "rotate", Map.of("action", "Pause"));
+        rest(Duration.ofSeconds(40));
+
+        assertThat(status("TenantOperation stop", "phase")).isEqualTo("Failed");
+        assertThat(status("TenantOperation stop", "message")).contains("nothing was done", "another name");
+    }
+
+    @Test
+    void rotate_statusOfAnActionCannotBeWrittenAtFirst_isDone() {
+        begin();
+        ask("change", "rotate", Map.of("pauseAt", "Requested"));
+        rest(Duration.ofSeconds(10));
+        instances.element().cluster.fail("replaceStatus TenantOperation", 2);
+
+        ask("stop", "rotate", Map.of("action", "Pause"));
+        rest(Duration.ofSeconds(10));
+        assertThat(status("TenantOperation stop", "phase")).isEmpty();
+        rest(Duration.ofMinutes(1));
+
+        assertThat(status("TenantOperation stop", "phase")).isEqualTo("Done");
+    }
+
+    @Test
     void policy_keyIsDue_rotatesInTheWindow() {
         String start =
                 world.time().instant().plus(Duration.ofHours(3)).toString().substring(11, 16);

@@ -27,6 +27,22 @@ public interface TenantRotation {
         }
     }
 
+    /**
+     * An object that asks for something.
+     *
+     * @param key stands for its name and content, which have an effect only once
+     * @param uid tells it from an object with the same key that was created again
+     */
+    record Requester(String key, String uid) {}
+
+    /**
+     * What became of a request.
+     *
+     * @param rotation the number of the rotation that it has begun or changed
+     * @param repeated whether an earlier object with the same key did that, and this one nothing
+     */
+    record Effect(int rotation, boolean repeated) {}
+
     /** {@return what the next reconcile would do after {@link #start}; changes nothing} */
     Plan plan(Rotation rotation);
 
@@ -34,20 +50,21 @@ public interface TenantRotation {
      * Records a rotation, unless the same one is under way.
      *
      * @param rotation what is to be replaced
-     * @param request identifies the object that asks for it, which has an effect only once
-     * @return the number of the rotation
+     * @param request the object that asks for it; empty for a call
+     * @return the effect, also if it was had before
      */
-    int start(Rotation rotation, Optional<String> request);
+    @CanIgnoreReturnValue
+    Effect start(Rotation rotation, Optional<Requester> request);
 
     /**
      * Changes the course of the present rotation.
      *
      * @param action how
      * @param request as for {@link #start}
-     * @return the number of the rotation
+     * @return the effect, also if it was had before
      */
     @CanIgnoreReturnValue
-    int control(Action action, Optional<String> request);
+    Effect control(Action action, Optional<Requester> request);
 
     /** {@return how the present or last rotation stands; empty if there never was one} */
     Optional<RotationStatus> status();

@@ -44,7 +44,7 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
     }
 
     @Override
-    public int start(Rotation rotation, Optional<String> request) {
+    public Effect start(Rotation rotation, Optional<Requester> request) {
         return change(request, (tenant, last) -> next(tenant, last, rotation));
     }
 
@@ -65,7 +65,7 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
     }
 
     @Override
-    public int control(Action action, Optional<String> request) {
+    public Effect control(Action action, Optional<Requester> request) {
         return change(request, (tenant, last) -> {
             RotationState state = last.orElseThrow(() -> new HcpException(
                     ErrorKind.NOT_FOUND, "tenant \"" + cache.names().tenant() + "\" has no rotation", "start one"));
@@ -78,26 +78,27 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
         });
     }
 
-    private int change(
-            Optional<String> request, BiFunction<TenantRecord, Optional<RotationState>, RotationState> change) {
+    private Effect change(
+            Optional<Requester> request, BiFunction<TenantRecord, Optional<RotationState>, RotationState> change) {
         return ConflictRetry.run(() -> {
             OwnObject own = cache.resource().require();
             SecretTexts secrets = cache.readSecrets();
             Optional<RotationState> last = secrets.rotation();
-            Optional<Integer> before = request.flatMap(
-                    object -> last.map(state -> state.history().requests().get(object)));
+            Optional<Effect> before = request.flatMap(object -> last.flatMap(state -> state.served(object.key()))
+                    .map(served -> new Effect(served.rotation(), !served.uid().equals(object.uid()))));
             if (before.isPresent()) {
                 return before.get();
             }
             RotationState changed = change.apply(requireServing(own, secrets), last);
-            RotationState state = request.map(changed::requestedBy).orElse(changed);
+            RotationState state = request.map(object -> changed.requestedBy(object.key(), object.uid()))
+                    .orElse(changed);
             if (!last.equals(Optional.of(state))) {
                 try (Lease lease = cluster.acquire(cache.names().generations())) {
                     new RotationRecord(cache, cluster, time).write(lease, secrets, state, Map.of());
                     removeIfOrphaned(lease, own);
                 }
             }
-            return state.number();
+            return new Effect(state.number(), false);
         });
     }
 

@@ -8,8 +8,8 @@ import io.hcp.api.model.Rotation;
 import io.hcp.api.model.RotationStage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,17 +39,26 @@ public record RotationState(
     private static final int MOST = 20;
 
     /**
+     * An object that has had its effect.
+     *
+     * @param key stands for its name and content
+     * @param uid its uid
+     * @param rotation the number of the rotation that it has begun or changed
+     */
+    public record Served(String key, String uid, int rotation) {}
+
+    /**
      * What outlasts a rotation.
      *
      * @param begunAt when the last rotation of each key began
-     * @param requests the objects that have had their effect, each with the number of its rotation
+     * @param requests the latest objects that have had their effect, the oldest first
      * @param leftOver the first things that the last rotation could not update
      */
-    public record History(Map<RotatedKey, Instant> begunAt, Map<String, Integer> requests, List<String> leftOver) {
+    public record History(Map<RotatedKey, Instant> begunAt, List<Served> requests, List<String> leftOver) {
         /** Copies the collections. */
         public History {
             begunAt = Map.copyOf(begunAt);
-            requests = Map.copyOf(requests);
+            requests = List.copyOf(requests);
             leftOver = List.copyOf(leftOver);
         }
     }
@@ -65,7 +74,7 @@ public record RotationState(
                 RotationStage.REQUESTED,
                 false,
                 Optional.empty(),
-                new History(begunAt, last.map(state -> state.history.requests).orElse(Map.of()), List.of()));
+                new History(begunAt, last.map(state -> state.history.requests).orElse(List.of()), List.of()));
     }
 
     /** {@return whether it replaces a key} */
@@ -136,14 +145,18 @@ public record RotationState(
                 .leaving(List.of("objects that keep an old encryption key"));
     }
 
-    /** {@return a copy that remembers the object that asked for something, and forgets the oldest ones} */
-    public RotationState requestedBy(String object) {
-        Map<String, Integer> requests = new HashMap<>();
-        history.requests.entrySet().stream()
-                .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-                .limit(MOST - 1)
-                .forEach(entry -> requests.put(entry.getKey(), entry.getValue()));
-        requests.put(object, number);
+    /** {@return the object with this key that has had its effect} */
+    public Optional<Served> served(String key) {
+        return history.requests.stream().filter(one -> one.key.equals(key)).findFirst();
+    }
+
+    /** {@return a copy that remembers the object that asked for something, and forgets the oldest ones of earlier rotations} */
+    public RotationState requestedBy(String key, String uid) {
+        List<Served> requests = new ArrayList<>(history.requests);
+        requests.add(new Served(key, uid, number));
+        while (requests.size() > MOST && requests.get(0).rotation < number) {
+            requests.remove(0);
+        }
         return with(new History(history.begunAt, requests, history.leftOver));
     }
 

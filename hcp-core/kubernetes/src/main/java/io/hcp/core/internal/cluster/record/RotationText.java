@@ -6,13 +6,14 @@ import io.hcp.api.model.RotationStage;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.record.RotationState.Served;
 import io.hcp.core.internal.spec.form.Documents;
 import io.hcp.core.internal.spec.form.RotationForms;
 import io.hcp.core.internal.yaml.JsonText;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -33,9 +34,19 @@ public final class RotationText {
         tree.put("takenBack", state.takenBack());
         state.issuedAt().ifPresent(moment -> tree.put("issuedAt", moment.toString()));
         tree.put("begunAt", begunAt);
-        tree.put("requests", new TreeMap<>(state.history().requests()));
+        tree.put(
+                "requests",
+                state.history().requests().stream().map(RotationText::tree).toList());
         tree.put("leftOver", state.history().leftOver());
         return JsonText.write(tree);
+    }
+
+    private static Map<String, Object> tree(Served served) {
+        return new TreeMap<>(Map.of("key", served.key(), "uid", served.uid(), "rotation", served.rotation()));
+    }
+
+    private static Served served(ClusterObject tree) {
+        return new Served(tree.text("key").orElse(""), tree.text("uid").orElse(""), (int) tree.number("rotation"));
     }
 
     /** {@return the state of a text; empty if that is damaged} */
@@ -45,8 +56,9 @@ public final class RotationText {
         for (RotatedKey key : RotatedKey.values()) {
             tree.instant("begunAt", key.toString()).ifPresent(moment -> begunAt.put(key, moment));
         }
-        Map<String, Integer> requests = new HashMap<>();
-        tree.object("requests").keySet().forEach(name -> requests.put(name, (int) tree.number("requests", name)));
+        List<Served> requests = tree.objects("requests").stream()
+                .map(request -> served(new ClusterObject(Kind.SECRET, request)))
+                .toList();
         try {
             return Stream.of(RotationStage.values())
                     .filter(stage -> tree.text("stage").equals(Optional.of(stage.toString())))

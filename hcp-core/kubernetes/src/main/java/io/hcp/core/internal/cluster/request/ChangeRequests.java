@@ -12,6 +12,8 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantRotation;
+import io.hcp.core.internal.gateway.TenantRotation.Effect;
+import io.hcp.core.internal.gateway.TenantRotation.Requester;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.spec.MaintenanceTimes;
 import io.hcp.core.internal.spec.form.Documents;
@@ -56,19 +58,21 @@ public record ChangeRequests(
 
     private Optional<String> rotate(Request request) {
         TenantRotation rotation = rotations.apply(request.tenant());
-        Optional<String> id = Optional.of(DoneOperations.key(request));
+        Optional<Requester> id = Optional.of(
+                new Requester(DoneOperations.key(request), request.object().uid().orElse("")));
         Optional<TenantRotation.Action> action = Stream.of(TenantRotation.Action.values())
                 .filter(one -> request.asked(ROTATE, ACTION).equals(Optional.of(one.toString())))
                 .findFirst();
         if (action.isPresent()) {
-            int affected = rotation.control(action.get(), id);
-            if (request.isUntouched() && rotation.status().orElseThrow().number() != affected) {
-                throw repeated(affected);
+            Effect effect = rotation.control(action.get(), id);
+            if (effect.repeated()) {
+                throw repeated(effect.rotation());
             }
             return Optional.empty();
         }
-        int number = rotation.start(
+        Effect effect = rotation.start(
                 Documents.read(RotationForms.ROTATION, request.object().object("spec", ROTATE)), id);
+        int number = effect.rotation();
         Optional<RotationStatus> status = rotation.status().filter(found -> found.number() == number);
         if (status.filter(RotationStatus::takenBack).isPresent()) {
             throw new HcpException(
@@ -77,7 +81,7 @@ public record ChangeRequests(
                     "ask for another one by a TenantOperation of another name");
         }
         Optional<RotationStatus> open = status.filter(found -> found.stage() != RotationStage.DONE);
-        if (open.isEmpty() && request.isUntouched()) {
+        if (open.isEmpty() && effect.repeated() && request.isUntouched()) {
             throw repeated(number);
         }
         return open.map(found -> "stage " + found.stage() + (found.paused() ? ", paused" : "")
