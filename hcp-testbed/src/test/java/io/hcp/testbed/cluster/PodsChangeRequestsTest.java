@@ -92,6 +92,20 @@ class PodsChangeRequestsTest extends RequestedPods {
     }
 
     @Test
+    void rotate_takenBackAndFollowedByAnotherBeforeTheNextLook_fails() {
+        begin();
+        ask("change", "rotate", Map.of("pauseAt", "Requested"));
+        pass(Duration.ofSeconds(6));
+        ask("back", "rotate", Map.of("action", "TakeBack"));
+        pass(Duration.ofSeconds(6));
+        ask("next", "rotate", Map.of("pauseAt", "Requested"));
+        rest(Duration.ofMinutes(1));
+
+        assertThat(status(OPERATION, "message")).startsWith("rotation 1 was taken back");
+        assertThat(status("TenantOperation next", "phase")).isEqualTo("Running");
+    }
+
+    @Test
     void policy_keyIsDue_rotatesInTheWindow() {
         String start =
                 world.time().instant().plus(Duration.ofHours(3)).toString().substring(11, 16);

@@ -40,8 +40,9 @@ public interface TenantRotation {
      *
      * @param rotation the number of the rotation that it has begun or changed
      * @param repeated whether an earlier object with the same key did that, and this one nothing
+     * @param takenBack whether that rotation was taken back since
      */
-    record Effect(int rotation, boolean repeated) {}
+    record Effect(int rotation, boolean repeated, boolean takenBack) {}
 
     /** {@return what the next reconcile would do after {@link #start}; changes nothing} */
     Plan plan(Rotation rotation);

@@ -85,7 +85,7 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
             SecretTexts secrets = cache.readSecrets();
             Optional<RotationState> last = secrets.rotation();
             Optional<Effect> before = request.flatMap(object -> last.flatMap(state -> state.served(object.key()))
-                    .map(served -> new Effect(served.rotation(), !served.uid().equals(object.uid()))));
+                    .map(served -> new Effect(served.rotation(), !served.uid().equals(object.uid()), served.takenBack())));
             if (before.isPresent()) {
                 return before.get();
             }
@@ -98,7 +98,7 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
                     removeIfOrphaned(lease, own);
                 }
             }
-            return new Effect(state.number(), false);
+            return new Effect(state.number(), false, false);
         });
     }
 

@@ -44,8 +44,13 @@ public record RotationState(
      * @param key stands for its name and content
      * @param uid its uid
      * @param rotation the number of the rotation that it has begun or changed
+     * @param takenBack whether that was taken back since
      */
-    public record Served(String key, String uid, int rotation) {}
+    public record Served(String key, String uid, int rotation, boolean takenBack) {
+        private Served afterTakingBack(int number) {
+            return new Served(key, uid, rotation, takenBack || rotation == number);
+        }
+    }
 
     /**
      * What outlasts a rotation.
@@ -153,7 +158,7 @@ public record RotationState(
     /** {@return a copy that remembers the object that asked for something, and forgets the oldest ones of earlier rotations} */
     public RotationState requestedBy(String key, String uid) {
         List<Served> requests = new ArrayList<>(history.requests);
-        requests.add(new Served(key, uid, number));
+        requests.add(new Served(key, uid, number, false));
         while (requests.size() > MOST && requests.get(0).rotation < number) {
             requests.remove(0);
         }
@@ -200,7 +205,11 @@ public record RotationState(
             case DISTRIBUTING, DISTRIBUTED -> RotationStage.WITHDRAWING;
             default -> RotationStage.DISTRIBUTED;
         };
-        return new RotationState(number, request, from, true, Optional.empty(), history).resumed();
+        List<Served> requests = history.requests.stream()
+                .map(served -> served.afterTakingBack(number))
+                .toList();
+        History marked = new History(history.begunAt, requests, history.leftOver);
+        return new RotationState(number, request, from, true, Optional.empty(), marked).resumed();
     }
 
     private void requireNotWithdrawing(String what) {

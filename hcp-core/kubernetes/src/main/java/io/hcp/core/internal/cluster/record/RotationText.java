@@ -42,11 +42,23 @@ public final class RotationText {
     }
 
     private static Map<String, Object> tree(Served served) {
-        return new TreeMap<>(Map.of("key", served.key(), "uid", served.uid(), "rotation", served.rotation()));
+        return new TreeMap<>(Map.of(
+                "key",
+                served.key(),
+                "uid",
+                served.uid(),
+                "rotation",
+                served.rotation(),
+                "takenBack",
+                served.takenBack()));
     }
 
     private static Served served(ClusterObject tree) {
-        return new Served(tree.text("key").orElse(""), tree.text("uid").orElse(""), (int) tree.number("rotation"));
+        return new Served(
+                tree.text("key").orElse(""),
+                tree.text("uid").orElse(""),
+                (int) tree.number("rotation"),
+                Boolean.TRUE.equals(tree.tree().get("takenBack")));
     }
 
     /** {@return the state of a text; empty if that is damaged} */

@@ -73,14 +73,13 @@ public record ChangeRequests(
         Effect effect = rotation.start(
                 Documents.read(RotationForms.ROTATION, request.object().object("spec", ROTATE)), id);
         int number = effect.rotation();
-        Optional<RotationStatus> status = rotation.status().filter(found -> found.number() == number);
-        if (status.filter(RotationStatus::takenBack).isPresent()) {
+        if (effect.takenBack()) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "rotation " + number + " was taken back",
                     "ask for another one by a TenantOperation of another name");
         }
-        Optional<RotationStatus> open = status.filter(found -> found.stage() != RotationStage.DONE);
+        Optional<RotationStatus> open = rotation.status().filter(found -> found.number() == number && (found.takenBack() || found.stage() != RotationStage.DONE));
         if (open.isEmpty() && effect.repeated() && request.isUntouched()) {
             throw repeated(number);
         }
