@@ -106,6 +106,22 @@ class PodsChangeRequestsTest extends RequestedPods {
     }
 
     @Test
+    void rotate_duringTheOverlap_listsTheNodesSeldom() {
+        begin();
+        RotatedPods.addNode(world, "off", "v1.35.4", false);
+        ask("change", "rotate", Map.of("keys", List.of("ServiceAccountKey")));
+        rest(Duration.ofMinutes(2));
+        assertThat(status(OPERATION, "message")).startsWith("stage Issued; still used by Node off");
+        int before = world.inside().listings("/api/v1/nodes");
+
+        world.inside().change("acme", "/api/v1/nodes/off", Optional.empty());
+        rest(Duration.ofMinutes(11));
+
+        assertThat(world.inside().listings("/api/v1/nodes")).isEqualTo(before + 1);
+        assertThat(status(OPERATION, "message")).isEqualTo("stage Issued");
+    }
+
+    @Test
     void policy_keyIsDue_rotatesInTheWindow() {
         String start =
                 world.time().instant().plus(Duration.ofHours(3)).toString().substring(11, 16);

@@ -20,6 +20,7 @@ public final class InsideTenants {
 
     private final List<Visit> visits = new ArrayList<>();
     private final List<String> written = new ArrayList<>();
+    private final Map<String, Integer> listings = new HashMap<>();
     private Predicate<String> refused = path -> false;
     private Predicate<String> cutOff = tenant -> false;
 
@@ -91,7 +92,13 @@ public final class InsideTenants {
                 .toList();
     }
 
+    /** {@return how often a collection such as {@code /api/v1/nodes} was listed across namespaces, in all tenants} */
+    public synchronized int listings(String collection) {
+        return listings.getOrDefault(collection, 0);
+    }
+
     synchronized List<String> listInAllNamespaces(String tenant, String collection) {
+        listings.merge(collection, 1, Integer::sum);
         return new TreeMap<>(of(tenant))
                 .entrySet().stream()
                         .filter(object -> object.getKey()

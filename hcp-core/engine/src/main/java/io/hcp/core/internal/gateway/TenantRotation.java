@@ -69,4 +69,7 @@ public interface TenantRotation {
 
     /** {@return how the present or last rotation stands; empty if there never was one} */
     Optional<RotationStatus> status();
+
+    /** {@return the same for those who poll: the users of the old keys may be some minutes old, as it takes lists to find them} */
+    Optional<RotationStatus> recentStatus();
 }

@@ -21,13 +21,17 @@ import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.RotationRules;
 import io.hcp.core.internal.time.Time;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** Records what is asked of a tenant's rotation. That needs no lease on the tenant, whose operation may be running elsewhere. */
 record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) implements TenantRotation {
+    private static final Duration RECENT = Duration.ofMinutes(10);
+
     @Override
     public Plan plan(Rotation rotation) {
         Found found = new Observation(cache, cluster).find();
@@ -85,7 +89,8 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
             SecretTexts secrets = cache.readSecrets();
             Optional<RotationState> last = secrets.rotation();
             Optional<Effect> before = request.flatMap(object -> last.flatMap(state -> state.served(object.key()))
-                    .map(served -> new Effect(served.rotation(), !served.uid().equals(object.uid()), served.takenBack())));
+                    .map(served ->
+                            new Effect(served.rotation(), !served.uid().equals(object.uid()), served.takenBack())));
             if (before.isPresent()) {
                 return before.get();
             }
@@ -133,6 +138,17 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
 
     @Override
     public Optional<RotationStatus> status() {
+        return status(this::listUsers);
+    }
+
+    @Override
+    public Optional<RotationStatus> recentStatus() {
+        return status(state -> cache.visited()
+                .oldKeyUsers(state.id(), time.instant().minus(RECENT))
+                .orElseGet(() -> listUsers(state)));
+    }
+
+    private Optional<RotationStatus> status(Function<RotationState, List<String>> listing) {
         OwnObject unused = cache.resource().require();
         return new RotationRecord(cache, cluster, time)
                 .read()
@@ -143,14 +159,18 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
                         state.takenBack(),
                         state.isPaused(),
                         state.withdrawalAt(),
-                        users(state)));
+                        users(state, listing)));
     }
 
-    private List<String> users(RotationState state) {
+    private List<String> listUsers(RotationState state) {
+        List<String> users = new OldKeyUsers(cache, cluster, state).list(cluster.serverTime(time.instant()));
+        cache.visited().oldKeysAreUsedBy(state.id(), time.instant(), users);
+        return users;
+    }
+
+    private static List<String> users(RotationState state, Function<RotationState, List<String>> listing) {
         try {
-            return state.stage() == RotationStage.ISSUED && state.hasUsers()
-                    ? new OldKeyUsers(cache, cluster, state).list(cluster.serverTime(time.instant()))
-                    : List.of();
+            return state.stage() == RotationStage.ISSUED && state.hasUsers() ? listing.apply(state) : List.of();
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.TENANT_API) {
                 throw e;

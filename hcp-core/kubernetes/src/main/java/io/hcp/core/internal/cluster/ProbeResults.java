@@ -4,6 +4,7 @@ import io.hcp.api.Condition;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.plan.TenantContent;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +21,9 @@ final class ProbeResults {
     private Optional<String> manifests = Optional.empty();
     private long databaseBytes;
     private Optional<EtcdSpaceReport> space = Optional.empty();
+    private Optional<ListedUsers> users = Optional.empty();
+
+    private record ListedUsers(String rotation, Instant at, List<String> users) {}
 
     /** Notes what is missing or changed in a tenant that says it is ready. */
     synchronized void answered(List<TenantObject> objects) {
@@ -71,6 +75,19 @@ final class ProbeResults {
         manifests = Optional.empty();
         databaseBytes = 0;
         space = Optional.empty();
+        users = Optional.empty();
+    }
+
+    /** Notes who still uses the keys that a rotation withdraws. */
+    synchronized void oldKeysAreUsedBy(String rotation, Instant now, List<String> found) {
+        users = Optional.of(new ListedUsers(rotation, now, List.copyOf(found)));
+    }
+
+    /** Returns them if they were listed for this rotation after a moment. */
+    synchronized Optional<List<String>> oldKeyUsers(String rotation, Instant since) {
+        return users.filter(
+                        found -> found.rotation().equals(rotation) && found.at().isAfter(since))
+                .map(ListedUsers::users);
     }
 
     /** Notes that all has been written again. */

@@ -79,7 +79,7 @@ public record ChangeRequests(
                     "rotation " + number + " was taken back",
                     "ask for another one by a TenantOperation of another name");
         }
-        Optional<RotationStatus> open = rotation.status().filter(found -> found.number() == number && (found.takenBack() || found.stage() != RotationStage.DONE));
+        Optional<RotationStatus> open = rotation.recentStatus().filter(found -> found.number() == number && (found.takenBack() || found.stage() != RotationStage.DONE));
         if (open.isEmpty() && effect.repeated() && request.isUntouched()) {
             throw repeated(number);
         }
