@@ -17,6 +17,10 @@ final class PlanText {
     /** What answers: the program, or all that runs beside it. */
     private static final Set<String> SERVING = Set.of(Component.KUBE_APISERVER.toString(), "control plane");
 
+    /** Steps of upgrades and rotations that replace the replicas, by the start of their ids. */
+    private static final List<String> ROLLING =
+            List.of("upgrade to ", "distribute new trust", "issue with new keys", "withdraw old keys");
+
     /** A datastore or what stands for it, API server, controller manager and scheduler. */
     private static final int EVERY = 4;
 
@@ -73,10 +77,18 @@ final class PlanText {
         started.removeAll(restarted);
         List<String> parts = new ArrayList<>();
         addNames(parts, "restarts ", restarted);
-        addNames(parts, "rolls ", touched("roll "));
+        addNames(parts, "rolls ", rolled());
         addNames(parts, "stops ", stopped);
         addNames(parts, "starts ", started);
         return parts.isEmpty() ? "touches no component" : String.join("; ", parts);
+    }
+
+    private Set<String> rolled() {
+        Set<String> rolled = touched("roll ");
+        if (plan.steps().stream().anyMatch(step -> ROLLING.stream().anyMatch(step.id()::startsWith))) {
+            rolled.add("control plane");
+        }
+        return rolled;
     }
 
     /** The components of such steps; of steps with several components what these are called together. */

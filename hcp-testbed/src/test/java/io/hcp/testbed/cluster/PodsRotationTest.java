@@ -149,7 +149,7 @@ class PodsRotationTest {
         RotatedPods.addNode(pods.world, "off", "v1.36.3", false);
         pods.on(hcp -> assertThat(
                         hcp.rotations().plan("acme", Rotation.revoking()).toString())
-                .contains("kubeconfigs with a certificate of the old authority", "locked out"));
+                .contains("rolls control plane", "kubeconfigs with a certificate of the old authority", "locked out"));
 
         pods.rotate(Rotation.revoking());
 

@@ -44,7 +44,7 @@ class PodsStagedUpgradeTest extends UpgradedPods {
         assertThat(work.plan().steps())
                 .extracting(PlanStep::id)
                 .containsExactly("try images and room", "upgrade to 1.35.9", "upgrade to 1.36.3", "upgrade to 1.37.2");
-        assertThat(work.plan().toString()).containsOnlyOnce("cannot go back");
+        assertThat(work.plan().toString()).contains("rolls control plane").containsOnlyOnce("cannot go back");
         assertThat(SnapshotFile.of(snapshots.list("acme").get(0), key.identity())
                         .verify()
                         .kubernetesVersion())
