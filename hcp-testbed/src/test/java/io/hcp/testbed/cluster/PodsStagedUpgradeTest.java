@@ -54,6 +54,17 @@ class PodsStagedUpgradeTest extends UpgradedPods {
     }
 
     @Test
+    void plan_viaThatWouldNotBeUsed_isRefused() {
+        hcp.apply(ACME).awaitReady(LIMIT);
+
+        for (String unused : List.of("1.53.9", "1.37.1", "1.35.8")) {
+            Upgrade upgrade = LATEST.withVia(KubernetesVersion.parse("1.35.9"), KubernetesVersion.parse(unused));
+            assertThatThrownBy(() -> hcp.upgrades().plan("acme", upgrade))
+                    .hasMessageContainingAll("VersionNotOnPath", unused);
+        }
+    }
+
+    @Test
     void start_firstReplicaFails_leavesThePodsOfBefore() {
         hcp.apply(ACME).awaitReady(LIMIT);
         List<String> before = pods("");

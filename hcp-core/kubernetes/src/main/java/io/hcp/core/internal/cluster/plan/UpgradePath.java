@@ -9,7 +9,9 @@ import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.plan.PlanBuilder;
 import io.hcp.core.internal.plan.WorkStep;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** The versions and steps of an upgrade. Pure. */
 public final class UpgradePath {
@@ -37,6 +39,7 @@ public final class UpgradePath {
                     to,
                     "use a release of one of the minors " + String.join(", ", catalog.minors())));
         }
+        requireUsable(upgrade);
         List<KubernetesVersion> path = new ArrayList<>();
         for (int minor = from.minor() + 1; minor < to.minor(); minor++) {
             KubernetesVersion first = KubernetesVersion.parse(to.major() + "." + minor + ".0");
@@ -51,6 +54,21 @@ public final class UpgradePath {
             path.add(to);
         }
         return path;
+    }
+
+    /** Minors that the tenant has passed are allowed: one request serves many tenants, and can be repeated. */
+    private static void requireUsable(Upgrade upgrade) {
+        KubernetesVersion to = upgrade.version();
+        Set<Integer> minors = new HashSet<>();
+        for (KubernetesVersion version : upgrade.via()) {
+            if (version.major() != to.major() || version.minor() >= to.minor() || !minors.add(version.minor())) {
+                throw new InvalidSpecException(Problem.of(
+                        "VersionNotOnPath",
+                        "via",
+                        version,
+                        "name at most one release of each minor before " + to.minorVersion()));
+            }
+        }
     }
 
     /** {@return the version of a step of task {@link ClusterTask#UPGRADE}} */
