@@ -6,6 +6,8 @@ import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +20,13 @@ class PodsChangeRequestsTest extends RequestedPods {
     private void ask(String name, String what, Map<String, Object> request) {
         world.applyAsOther(ClusterObject.named(Kind.OPERATION, "tenants", name)
                 .with(Map.of("tenant", "acme", what, request), "spec"));
+    }
+
+    private ClusterObject withWindowInThreeHours() {
+        String start =
+                world.time().instant().plus(Duration.ofHours(3)).toString().substring(11, 16);
+        return description("acme")
+                .with(Map.of("start", start, "duration", "1h"), "spec", "lifecycle", "maintenanceWindow");
     }
 
     private Optional<String> rotated() {
@@ -123,11 +132,8 @@ class PodsChangeRequestsTest extends RequestedPods {
 
     @Test
     void policy_keyIsDue_rotatesInTheWindow() {
-        String start =
-                world.time().instant().plus(Duration.ofHours(3)).toString().substring(11, 16);
-        begin(description("acme")
-                .with(Map.of("interval", "24h", "keys", List.of("FrontProxyAuthority")), "spec", "pki", "rotation")
-                .with(Map.of("start", start, "duration", "1h"), "spec", "lifecycle", "maintenanceWindow"));
+        begin(withWindowInThreeHours()
+                .with(Map.of("interval", "24h", "keys", List.of("FrontProxyAuthority")), "spec", "pki", "rotation"));
         world.time().advance(Duration.ofHours(26));
         rest(Duration.ofMinutes(50));
         assertThat(rotated()).isEmpty();
@@ -149,6 +155,27 @@ class PodsChangeRequestsTest extends RequestedPods {
         assertThat(snapshots())
                 .singleElement()
                 .returns(Optional.of("1.35.4"), snapshot -> snapshot.text("status", "version"));
+    }
+
+    @Test
+    void upgrade_unknownVersionOutsideOfTheWindow_failsAtOnce() {
+        begin(withWindowInThreeHours());
+        ask("change", "upgrade", Map.of("version", "1.73.2"));
+        rest(Duration.ofSeconds(10));
+
+        assertThat(status(OPERATION, "phase")).isEqualTo("Failed");
+        assertThat(status(OPERATION, "message")).contains("KubernetesVersionUnknown");
+    }
+
+    @Test
+    void upgrade_windowClosesDuringTheSnapshot_goesOn() {
+        Instant closing = world.time().instant().plus(Duration.ofHours(4)).truncatedTo(ChronoUnit.MINUTES);
+        begin(withWindowInThreeHours());
+        world.time().advance(Duration.between(world.time().instant(), closing).minusSeconds(20));
+        ask("change", "upgrade", Map.of("version", "1.35.9", "snapshotRecipient", KEY.recipient()));
+        rest(Duration.ofMinutes(2));
+
+        assertThat(status(OPERATION, "phase")).as(status(OPERATION, "message")).isEqualTo("Done");
     }
 
     @Test

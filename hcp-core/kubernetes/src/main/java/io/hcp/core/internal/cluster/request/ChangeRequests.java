@@ -9,6 +9,7 @@ import io.hcp.api.model.Upgrade;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.plan.UpgradePath;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantRotation;
@@ -58,8 +59,8 @@ public record ChangeRequests(
 
     private Optional<String> rotate(Request request) {
         TenantRotation rotation = rotations.apply(request.tenant());
-        Optional<Requester> id = Optional.of(
-                new Requester(DoneOperations.key(request), request.object().uid().orElse("")));
+        Optional<Requester> id = Optional.of(new Requester(
+                DoneOperations.key(request), request.object().uid().orElse("")));
         Optional<TenantRotation.Action> action = Stream.of(TenantRotation.Action.values())
                 .filter(one -> request.asked(ROTATE, ACTION).equals(Optional.of(one.toString())))
                 .findFirst();
@@ -79,7 +80,10 @@ public record ChangeRequests(
                     "rotation " + number + " was taken back",
                     "ask for another one by a TenantOperation of another name");
         }
-        Optional<RotationStatus> open = rotation.recentStatus().filter(found -> found.number() == number && (found.takenBack() || found.stage() != RotationStage.DONE));
+        // One that was taken back just now stays open, and fails at the next look.
+        Optional<RotationStatus> open = rotation.recentStatus()
+                .filter(found ->
+                        found.number() == number && (found.takenBack() || found.stage() != RotationStage.DONE));
         if (open.isEmpty() && effect.repeated() && request.isUntouched()) {
             throw repeated(number);
         }
@@ -118,24 +122,39 @@ public record ChangeRequests(
         Upgrade upgrade = Documents.read(
                 UpgradeForm.UPGRADE,
                 request.object().with(null, "spec", UPGRADE, RECIPIENT).object("spec", UPGRADE));
-        TenantControlPlane present = new OwnObject(cluster.objects()
-                        .get(Kind.TENANT, request.tenant())
-                        .orElseThrow(() -> new HcpException(
-                                ErrorKind.NOT_FOUND,
-                                "tenant \"" + request.tenant() + "\" is gone",
-                                "name one that exists")))
-                .spec();
+        TenantControlPlane present = described(request);
         if (present.kubernetesVersion().equals(upgrade.version())
                 || progress.filter(found -> found.request().equals(id)).isPresent()) {
             return Optional.empty();
         }
+        // A version that cannot be reached is refused now, not when the window opens.
+        var unused = UpgradePath.of(present.kubernetesVersion(), upgrade);
         Instant now = cluster.serverTime(time.instant());
         Instant opening = MaintenanceTimes.next(present, now);
-        if (opening.isAfter(now)) {
+        // A snapshot that waited for the next window would be days old when it is needed.
+        if (opening.isAfter(now) && findSnapshot(request).isEmpty()) {
             return Optional.of("the maintenance window opens at " + opening);
         }
         tenant.start(upgrade, id, () -> hasSnapshot(request, lease));
         return Optional.of("the preflight has passed");
+    }
+
+    private TenantControlPlane described(Request request) {
+        return cluster.objects()
+                .get(Kind.TENANT, request.tenant())
+                .map(tenant -> new OwnObject(tenant).spec())
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.NOT_FOUND, "tenant \"" + request.tenant() + "\" is gone", "name one that exists"));
+    }
+
+    private Optional<ClusterObject> findSnapshot(Request request) {
+        return request.asked(UPGRADE, RECIPIENT)
+                .flatMap(any -> cluster.objects().get(Kind.SNAPSHOT, snapshotName(request)));
+    }
+
+    private static String snapshotName(Request request) {
+        return request.tenant() + "-before-upgrade-"
+                + HexFormat.of().toHexDigits(request.object().uid().orElse("").hashCode());
     }
 
     private boolean hasSnapshot(Request request, Lease lease) {
@@ -143,14 +162,11 @@ public record ChangeRequests(
         if (recipient.isEmpty()) {
             return true;
         }
-        String name = request.tenant() + "-before-upgrade-"
-                + HexFormat.of().toHexDigits(request.object().uid().orElse("").hashCode());
-        Request snapshot = new Request(cluster.objects()
-                .get(Kind.SNAPSHOT, name)
+        Request snapshot = new Request(findSnapshot(request)
                 .orElseGet(() -> cluster.objects()
                         .create(
                                 lease,
-                                ClusterObject.named(Kind.SNAPSHOT, cluster.namespace(), name)
+                                ClusterObject.named(Kind.SNAPSHOT, cluster.namespace(), snapshotName(request))
                                         .with(
                                                 Map.of("tenant", request.tenant(), "recipient", recipient.get()),
                                                 "spec"))));
