@@ -28,7 +28,8 @@ public final class Rotations {
     }
 
     /**
-     * Works out what {@link #start} would do, and what that costs. Changes nothing.
+     * Works out what {@link #start} would do, and what that costs. Changes nothing. Only {@code start} carries it out: {@code
+     * apply} refuses this plan.
      *
      * @param tenant its name
      * @param rotation what is to be replaced

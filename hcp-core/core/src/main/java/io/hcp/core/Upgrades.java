@@ -59,7 +59,7 @@ public final class Upgrades {
     }
 
     /**
-     * Works out what {@link #start} would do. Changes nothing.
+     * Works out what {@link #start} would do. Changes nothing. Only {@code start} carries it out: {@code apply} refuses this plan.
      *
      * @param tenant its name
      * @param upgrade where to
