@@ -128,6 +128,12 @@ public abstract class AddonsProfile implements WithAddonsProfile {
     @Value.Auxiliary
     public abstract Set<String> undecided();
 
+    /** {@return how the agents of the tunnel run on the nodes} */
+    @Value.Default
+    public KonnectivityAgentProfile konnectivityAgent() {
+        return KonnectivityAgentProfile.builder().build();
+    }
+
     /** Builds an {@link AddonsProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableAddonsProfile.Builder {
         Builder() {}
@@ -167,6 +173,20 @@ public abstract class AddonsProfile implements WithAddonsProfile {
         @CanIgnoreReturnValue
         public Builder konnectivityPort(int number) {
             return konnectivityPort(Texts.one(KONNECTIVITY + "port", Port::new, number));
+        }
+
+        /**
+         * Sets {@link AddonsProfile#konnectivityAgent()}.
+         *
+         * @param description changes the description that is there, or the default
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder konnectivityAgent(Consumer<KonnectivityAgentProfile.Builder> description) {
+            KonnectivityAgentProfile.Builder builder =
+                    KonnectivityAgentProfile.builder().from(build().konnectivityAgent());
+            description.accept(builder);
+            return konnectivityAgent(builder.build());
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.hcp.api.model;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.immutables.value.Value;
@@ -36,6 +37,9 @@ public abstract class ComponentProfile implements WithComponentProfile {
         return ResourceProfile.builder().build();
     }
 
+    /** {@return where the program sees additionalVolumes; not on the local backend} */
+    public abstract List<Mount> volumeMounts();
+
     /** Builds a {@link ComponentProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableComponentProfile.Builder {
         Builder() {}
@@ -51,6 +55,19 @@ public abstract class ComponentProfile implements WithComponentProfile {
             ResourceProfile.Builder builder = ResourceProfile.builder().from(build().resources());
             profile.accept(builder);
             return resources(builder.build());
+        }
+
+        /**
+         * Adds to {@link ComponentProfile#volumeMounts()}.
+         *
+         * @param description fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder addVolumeMount(Consumer<Mount.Builder> description) {
+            Mount.Builder builder = Mount.builder();
+            description.accept(builder);
+            return addVolumeMount(builder.build());
         }
     }
 }

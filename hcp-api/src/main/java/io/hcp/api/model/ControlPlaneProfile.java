@@ -2,6 +2,8 @@ package io.hcp.api.model;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -82,6 +84,21 @@ public abstract class ControlPlaneProfile implements WithControlPlaneProfile {
      * @return whole seconds, 1 minute to 1 hour; unset: 5 minutes, chosen at creation; not on the local backend
      */
     public abstract Optional<Duration> startupTimeout();
+
+    /** {@return containers of your own in each pod; not on the local backend} */
+    public abstract List<AdditionalContainer> additionalContainers();
+
+    /** {@return containers of your own that start before the programs; not on the local backend} */
+    public abstract List<AdditionalContainer> additionalInitContainers();
+
+    /** {@return volumes of your own in each pod; not on the local backend} */
+    public abstract List<AdditionalVolume> additionalVolumes();
+
+    /** {@return more labels of the Deployment, not of its pods; not on the local backend} */
+    public abstract Map<String, String> deploymentLabels();
+
+    /** {@return more annotations of the Deployment, not of its pods; not on the local backend} */
+    public abstract Map<String, String> deploymentAnnotations();
 
     /** Builds a {@link ControlPlaneProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableControlPlaneProfile.Builder {
@@ -189,6 +206,45 @@ public abstract class ControlPlaneProfile implements WithControlPlaneProfile {
             KmsPlugin.Builder builder = KmsPlugin.builder();
             kmsPlugin.accept(builder);
             return kmsPlugin(builder.build());
+        }
+
+        /**
+         * Adds to {@link ControlPlaneProfile#additionalContainers()}.
+         *
+         * @param description fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder addAdditionalContainer(Consumer<AdditionalContainer.Builder> description) {
+            AdditionalContainer.Builder builder = AdditionalContainer.builder();
+            description.accept(builder);
+            return addAdditionalContainer(builder.build());
+        }
+
+        /**
+         * Adds to {@link ControlPlaneProfile#additionalInitContainers()}.
+         *
+         * @param description fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder addAdditionalInitContainer(Consumer<AdditionalContainer.Builder> description) {
+            AdditionalContainer.Builder builder = AdditionalContainer.builder();
+            description.accept(builder);
+            return addAdditionalInitContainer(builder.build());
+        }
+
+        /**
+         * Adds to {@link ControlPlaneProfile#additionalVolumes()}.
+         *
+         * @param description fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder addAdditionalVolume(Consumer<AdditionalVolume.Builder> description) {
+            AdditionalVolume.Builder builder = AdditionalVolume.builder();
+            description.accept(builder);
+            return addAdditionalVolume(builder.build());
         }
     }
 }

@@ -66,6 +66,12 @@ public abstract class KubernetesProfile implements WithKubernetesProfile {
     /** {@return what is encrypted before it is stored; default nothing} */
     public abstract Optional<EncryptionAtRest> encryptionAtRest();
 
+    /** {@return the configuration of kubelets, and how API servers reach them} */
+    @Value.Default
+    public KubeletProfile kubelet() {
+        return KubeletProfile.builder().build();
+    }
+
     /** Builds a {@link KubernetesProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableKubernetesProfile.Builder {
         Builder() {}
@@ -120,6 +126,19 @@ public abstract class KubernetesProfile implements WithKubernetesProfile {
             EncryptionAtRest.Builder builder = EncryptionAtRest.builder();
             encryption.accept(builder);
             return encryptionAtRest(builder.build());
+        }
+
+        /**
+         * Sets {@link KubernetesProfile#kubelet()}.
+         *
+         * @param description changes the description that is there, or the default
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder kubelet(Consumer<KubeletProfile.Builder> description) {
+            KubeletProfile.Builder builder = KubeletProfile.builder().from(build().kubelet());
+            description.accept(builder);
+            return kubelet(builder.build());
         }
     }
 }

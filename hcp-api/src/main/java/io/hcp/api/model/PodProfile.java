@@ -50,6 +50,15 @@ public abstract class PodProfile implements WithPodProfile {
      */
     public abstract Optional<UserIds> userIds();
 
+    /** {@return where they are scheduled, by the labels of nodes and of other pods} */
+    @Value.Default
+    public AffinityProfile affinity() {
+        return AffinityProfile.builder().build();
+    }
+
+    /** {@return how they are spread; each replaces the default constraint with its topologyKey} */
+    public abstract List<SpreadConstraint> topologySpreadConstraints();
+
     /** Builds a {@link PodProfile}. Not thread-safe. */
     public static final class Builder extends ImmutablePodProfile.Builder {
         Builder() {}
@@ -65,6 +74,32 @@ public abstract class PodProfile implements WithPodProfile {
             Toleration.Builder builder = Toleration.builder();
             toleration.accept(builder);
             return addToleration(builder.build());
+        }
+
+        /**
+         * Sets {@link PodProfile#affinity()}.
+         *
+         * @param description changes the description that is there, or the default
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder affinity(Consumer<AffinityProfile.Builder> description) {
+            AffinityProfile.Builder builder = AffinityProfile.builder().from(build().affinity());
+            description.accept(builder);
+            return affinity(builder.build());
+        }
+
+        /**
+         * Adds to {@link PodProfile#topologySpreadConstraints()}.
+         *
+         * @param description fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder addTopologySpreadConstraint(Consumer<SpreadConstraint.Builder> description) {
+            SpreadConstraint.Builder builder = SpreadConstraint.builder();
+            description.accept(builder);
+            return addTopologySpreadConstraint(builder.build());
         }
     }
 }

@@ -1,8 +1,10 @@
 package io.hcp.api.model;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /** Where the images of a tenant's programs come from, etcd's included. Immutable and thread-safe. */
@@ -41,8 +43,25 @@ public abstract class RegistrySettings implements WithRegistrySettings {
     /** {@return the names of Secrets in the tenant's namespace with which images are fetched; default none} */
     public abstract List<String> imagePullSecrets();
 
+    /** {@return other names for images, by their usual names without registry and tag, such as kube-apiserver or coredns/coredns} */
+    public abstract Map<String, ImageOverride> images();
+
     /** Builds {@link RegistrySettings}. Not thread-safe. */
     public static final class Builder extends ImmutableRegistrySettings.Builder {
         Builder() {}
+
+        /**
+         * Adds to {@link RegistrySettings#images()}.
+         *
+         * @param name the key
+         * @param description fills in a new description
+         * @return this builder
+         */
+        @CanIgnoreReturnValue
+        public Builder putImage(String name, Consumer<ImageOverride.Builder> description) {
+            ImageOverride.Builder builder = ImageOverride.builder();
+            description.accept(builder);
+            return putImage(name, builder.build());
+        }
     }
 }

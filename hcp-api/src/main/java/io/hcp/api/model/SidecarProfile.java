@@ -1,6 +1,7 @@
 package io.hcp.api.model;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.immutables.value.Value;
 
@@ -24,6 +25,9 @@ public abstract class SidecarProfile implements WithSidecarProfile {
     public ResourceProfile resources() {
         return ResourceProfile.builder().build();
     }
+
+    /** {@return more flags of the program, without the leading dashes; those that hcp needs are refused} */
+    public abstract Map<String, String> extraArgs();
 
     /** Builds a {@link SidecarProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableSidecarProfile.Builder {

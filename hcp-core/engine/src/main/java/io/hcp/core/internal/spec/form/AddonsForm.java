@@ -95,7 +95,13 @@ final class AddonsForm {
                                     "Annotations of the tunnel's own Service; default those of the API servers' that ask for no address.",
                                     Codecs.TEXT,
                                     AddonsProfile::konnectivityServiceAnnotations,
-                                    (b, annotations) -> b.konnectivityServiceAnnotations(annotations)))),
+                                    (b, annotations) -> b.konnectivityServiceAnnotations(annotations)),
+                            Field.group(
+                                    "agent",
+                                    "How the agents of the tunnel run on the nodes.",
+                                    NodeForms.AGENT,
+                                    AddonsProfile::konnectivityAgent,
+                                    (b, value) -> b.konnectivityAgent(value)))),
             Field.many(
                     "manifests",
                     "Manifests of your own, applied in this order once the API is served.",
@@ -117,7 +123,8 @@ final class AddonsForm {
                 || addons.konnectivityAddress().isPresent()
                 || addons.konnectivityHostname().isPresent()
                 || addons.konnectivityPort().isPresent()
-                || !addons.konnectivityServiceAnnotations().isEmpty();
+                || !addons.konnectivityServiceAnnotations().isEmpty()
+                || !NodeForms.AGENT.write(addons.konnectivityAgent()).isEmpty();
         return Optional.of(addons.konnectivity()).filter(enabled -> enabled || described);
     }
 

@@ -57,6 +57,11 @@ public interface Codec<V> {
         return new AdjustedCodec<>(this, schema(), rule);
     }
 
+    /** {@return a copy that counts as one field among {@link #paths}, for a type of Kubernetes whose parts all have the same effect} */
+    default Codec<V> asOneField() {
+        return new OneFieldCodec<>(this);
+    }
+
     /**
      * Returns the paths of all that can be set in a value, whether it is or not.
      *

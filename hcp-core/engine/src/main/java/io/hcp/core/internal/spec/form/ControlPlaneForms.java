@@ -25,17 +25,30 @@ final class ControlPlaneForms {
                             "What the program is given of a node.",
                             PodForms.RESOURCES,
                             ComponentProfile::resources,
-                            (b, resources) -> b.resources(resources))));
+                            (b, resources) -> b.resources(resources)),
+                    Field.many(
+                            "volumeMounts",
+                            "Where the program sees additionalVolumes; not on the local backend.",
+                            CollectionCodecs.list(VolumeForms.MOUNT).asOneField(),
+                            ComponentProfile::volumeMounts,
+                            (b, all) -> b.volumeMounts(all))));
 
     static final ObjectForm<SidecarProfile, SidecarProfile.Builder> SIDECAR = new ObjectForm<>(
             SidecarProfile::builder,
             SidecarProfile.Builder::build,
-            List.of(Field.group(
-                    "resources",
-                    "What the program is given of a node.",
-                    PodForms.RESOURCES,
-                    SidecarProfile::resources,
-                    (b, resources) -> b.resources(resources))));
+            List.of(
+                    Field.group(
+                            "resources",
+                            "What the program is given of a node.",
+                            PodForms.RESOURCES,
+                            SidecarProfile::resources,
+                            (b, resources) -> b.resources(resources)),
+                    Field.map(
+                            "extraArgs",
+                            "More flags of the program, without the leading dashes; those that hcp needs are refused.",
+                            Codecs.TEXT,
+                            SidecarProfile::extraArgs,
+                            (b, all) -> b.extraArgs(all))));
 
     static final ObjectForm<KmsPlugin, KmsPlugin.Builder> KMS_PLUGIN = new ObjectForm<>(
             KmsPlugin::builder,
@@ -118,6 +131,36 @@ final class ControlPlaneForms {
                             KMS_PLUGIN,
                             ControlPlaneProfile::kmsPlugin,
                             (b, p) -> b.kmsPlugin(p)),
+                    Field.many(
+                            "additionalContainers",
+                            "Containers of your own in each pod; not on the local backend.",
+                            CollectionCodecs.list(ContainerForms.CONTAINER).asOneField(),
+                            ControlPlaneProfile::additionalContainers,
+                            (b, all) -> b.additionalContainers(all)),
+                    Field.many(
+                            "additionalInitContainers",
+                            "Containers of your own that start before the programs; not on the local backend.",
+                            CollectionCodecs.list(ContainerForms.CONTAINER).asOneField(),
+                            ControlPlaneProfile::additionalInitContainers,
+                            (b, all) -> b.additionalInitContainers(all)),
+                    Field.many(
+                            "additionalVolumes",
+                            "Volumes of your own in each pod; not on the local backend.",
+                            CollectionCodecs.list(VolumeForms.VOLUME).asOneField(),
+                            ControlPlaneProfile::additionalVolumes,
+                            (b, all) -> b.additionalVolumes(all)),
+                    Field.map(
+                            "deploymentLabels",
+                            "More labels of the Deployment, not of its pods; not on the local backend.",
+                            Codecs.TEXT,
+                            ControlPlaneProfile::deploymentLabels,
+                            (b, all) -> b.deploymentLabels(all)),
+                    Field.map(
+                            "deploymentAnnotations",
+                            "More annotations of the Deployment, not of its pods; not on the local backend.",
+                            Codecs.TEXT,
+                            ControlPlaneProfile::deploymentAnnotations,
+                            (b, all) -> b.deploymentAnnotations(all)),
                     Field.group(
                             "pods",
                             "Where the pods run, and what is written on them; they are spread over nodes without being told.",

@@ -129,6 +129,27 @@ public final class Field<T, B> {
                 set);
     }
 
+    /** {@return a switch that Kubernetes writes as a word, absent if it is off} */
+    static <T, B> Field<T, B> word(
+            String name, String word, String description, Function<T, Boolean> get, BiConsumer<B, Boolean> set) {
+        return optional(
+                name,
+                description,
+                new FixedCodec<>(Codecs.TEXT, word, "UnknownValue", "write " + word + ", or leave it out"),
+                get.andThen(on -> Optional.of(word).filter(any -> on)),
+                (builder, any) -> set.accept(builder, true));
+    }
+
+    /** {@return a field of Kubernetes that may be written, but only with the value that it has anyway; the model has not} */
+    static <T, B, V> Field<T, B> fixed(String name, Codec<V> codec, V value, String reason) {
+        return optional(
+                name,
+                "Always " + value + ".",
+                new FixedCodec<>(codec, value, "FieldForbidden", "write " + value + ", or leave it out: " + reason),
+                model -> Optional.empty(),
+                (builder, any) -> {});
+    }
+
     /** {@return a group of the model, absent if nothing in it is set} */
     public static <T, B, V> Field<T, B> group(
             String name, String description, ObjectForm<V, ?> form, Function<T, V> get, BiConsumer<B, V> set) {

@@ -68,6 +68,12 @@ final class KubernetesForm {
                             PLUGINS,
                             KubernetesProfile::admissionPlugins,
                             (b, plugins) -> b.admissionPlugins(plugins)),
+                    Field.group(
+                            "kubelet",
+                            "The configuration of kubelets, and how API servers reach them.",
+                            NodeForms.KUBELET,
+                            KubernetesProfile::kubelet,
+                            (b, value) -> b.kubelet(value)),
                     Field.nested(
                             "authentication",
                             "Who else can tell who a user is.",

@@ -23,6 +23,7 @@ public final class ObjectForm<T, B> implements Codec<T> {
     private final Function<B, T> finish;
     private final List<Field<T, B>> fields;
     private final Set<String> ignored;
+    private final Map<String, String> refused;
     private final UnaryOperator<Schema> limits;
 
     /**
@@ -33,7 +34,7 @@ public final class ObjectForm<T, B> implements Codec<T> {
      * @param fields the table
      */
     public ObjectForm(Supplier<B> start, Function<B, T> finish, List<Field<T, B>> fields) {
-        this(start, finish, fields, UnaryOperator.identity(), Set.of());
+        this(start, finish, fields, UnaryOperator.identity(), Set.of(), Map.of());
     }
 
     private ObjectForm(
@@ -41,23 +42,30 @@ public final class ObjectForm<T, B> implements Codec<T> {
             Function<B, T> finish,
             List<Field<T, B>> fields,
             UnaryOperator<Schema> limits,
-            Set<String> ignored) {
+            Set<String> ignored,
+            Map<String, String> refused) {
         this.start = start;
         this.finish = finish;
         this.fields = List.copyOf(fields);
         this.limits = limits;
         this.ignored = ignored;
+        this.refused = refused;
     }
 
     /** {@return a copy with rules about several fields} */
     @Override
     public ObjectForm<T, B> limited(UnaryOperator<Schema> more) {
-        return new ObjectForm<>(start, finish, fields, schema -> more.apply(limits.apply(schema)), ignored);
+        return new ObjectForm<>(start, finish, fields, schema -> more.apply(limits.apply(schema)), ignored, refused);
     }
 
     /** {@return a copy that skips these fields when it reads} */
     ObjectForm<T, B> ignoring(Set<String> names) {
-        return new ObjectForm<>(start, finish, fields, limits, Set.copyOf(names));
+        return new ObjectForm<>(start, finish, fields, limits, Set.copyOf(names), refused);
+    }
+
+    /** {@return a copy that says why it has not these fields, which the like type of Kubernetes has} */
+    ObjectForm<T, B> refusing(Map<String, String> reasons) {
+        return new ObjectForm<>(start, finish, fields, limits, ignored, Map.copyOf(reasons));
     }
 
     /** {@return a copy whose schema has a description; for elements of lists, as fields have their own} */
@@ -129,9 +137,15 @@ public final class ObjectForm<T, B> implements Codec<T> {
     }
 
     private void unknown(String name, String path, Problems problems) {
+        String place = path.isEmpty() ? name : path + "." + name;
+        String reason = refused.get(name);
+        if (reason != null) {
+            problems.add("FieldForbidden", place, name, "leave it out: " + reason);
+            return;
+        }
         problems.add(
                 "UnknownField",
-                path.isEmpty() ? name : path + "." + name,
+                place,
                 name,
                 Codecs.didYouMean(name, names()) + "the fields here are " + String.join(", ", names()));
     }

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.spec.form;
 
 import io.hcp.api.model.ComputeResources;
+import io.hcp.api.model.ImageOverride;
 import io.hcp.api.model.ImagePullPolicy;
 import io.hcp.api.model.PodProfile;
 import io.hcp.api.model.RegistrySettings;
@@ -11,6 +12,7 @@ import io.hcp.api.model.Toleration;
 import io.hcp.api.model.TolerationOperator;
 import io.hcp.api.model.UserIds;
 import java.util.List;
+import java.util.Optional;
 
 /** The fields of pods, containers, images and volumes, named as in Kubernetes. */
 final class PodForms {
@@ -101,6 +103,20 @@ final class PodForms {
                             PodProfile::tolerations,
                             (b, tolerations) -> b.tolerations(tolerations)),
                     Field.optional(
+                            "affinity",
+                            "Where they are scheduled, by the labels of nodes and of other pods.",
+                            AffinityForms.AFFINITY.asOneField(),
+                            p -> Optional.of(p.affinity())
+                                    .filter(any ->
+                                            !AffinityForms.AFFINITY.write(any).isEmpty()),
+                            (b, value) -> b.affinity(value)),
+                    Field.many(
+                            "topologySpreadConstraints",
+                            "How they are spread; each replaces the default constraint with its topologyKey.",
+                            CollectionCodecs.list(AffinityForms.SPREAD).asOneField(),
+                            PodProfile::topologySpreadConstraints,
+                            (b, all) -> b.topologySpreadConstraints(all)),
+                    Field.optional(
                             "priorityClassName",
                             "A PriorityClass of this cluster.",
                             Codecs.TEXT,
@@ -131,6 +147,30 @@ final class PodForms {
                             PodProfile::userIds,
                             (b, ids) -> b.userIds(ids))));
 
+    static final ObjectForm<ImageOverride, ImageOverride.Builder> IMAGE = new ObjectForm<>(
+                    ImageOverride::builder,
+                    ImageOverride.Builder::build,
+                    List.of(
+                            Field.optional(
+                                    "repository",
+                                    "The whole name without a tag, for example registry.example.com/k8s/apiserver; default the usual one in the registry.",
+                                    Codecs.TEXT,
+                                    ImageOverride::repository,
+                                    (b, value) -> b.repository(value)),
+                            Field.optional(
+                                    "tagSuffix",
+                                    "What follows the version in the tag, for example -fips; default nothing.",
+                                    Codecs.TEXT,
+                                    ImageOverride::tagSuffix,
+                                    (b, value) -> b.tagSuffix(value)),
+                            Field.optional(
+                                    "tag",
+                                    "The whole tag; only for images whose version hcp does not rely on.",
+                                    Codecs.TEXT,
+                                    ImageOverride::tag,
+                                    (b, value) -> b.tag(value))))
+            .describedAs("Another name for an image.");
+
     static final ObjectForm<RegistrySettings, RegistrySettings.Builder> REGISTRY = new ObjectForm<>(
             RegistrySettings::builder,
             RegistrySettings.Builder::build,
@@ -147,6 +187,12 @@ final class PodForms {
                             Codecs.oneOf(ImagePullPolicy.values()),
                             RegistrySettings::imagePullPolicy,
                             (b, policy) -> b.imagePullPolicy(policy)),
+                    Field.map(
+                            "images",
+                            "Other names for images, by their usual names without registry and tag, such as kube-apiserver or coredns/coredns.",
+                            IMAGE,
+                            RegistrySettings::images,
+                            (b, all) -> b.images(all)),
                     Field.map(
                             "imageDigests",
                             "Which content images must have: sha256:... by name and tag, such as kube-apiserver:v1.36.3.",

@@ -1,0 +1,24 @@
+package io.hcp.core.internal.spec.form;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The only value that a field can have. Any other is a problem with this code and remedy. */
+record FixedCodec<V>(Codec<V> type, V only, String code, String remedy) implements Codec<V> {
+    @Override
+    public Object write(V value) {
+        return type.write(value);
+    }
+
+    @Override
+    public Optional<V> read(Object tree, String path, Problems problems) {
+        Optional<V> read = type.read(tree, path, problems);
+        read.filter(value -> !value.equals(only)).ifPresent(value -> problems.add(code, path, value, remedy));
+        return read.filter(only::equals);
+    }
+
+    @Override
+    public Schema schema() {
+        return type.schema().with("enum", List.of(type.write(only)));
+    }
+}

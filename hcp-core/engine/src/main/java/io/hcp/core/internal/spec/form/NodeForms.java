@@ -1,0 +1,58 @@
+package io.hcp.core.internal.spec.form;
+
+import io.hcp.api.model.CgroupDriver;
+import io.hcp.api.model.KonnectivityAgentProfile;
+import io.hcp.api.model.KubeletProfile;
+import io.hcp.api.model.NodeAddressType;
+import java.util.List;
+
+/** The fields of what runs on a tenant's nodes: kubelets, and the agents of the tunnel. */
+final class NodeForms {
+    static final ObjectForm<KubeletProfile, KubeletProfile.Builder> KUBELET = new ObjectForm<>(
+            KubeletProfile::builder,
+            KubeletProfile.Builder::build,
+            List.of(
+                    Field.optional(
+                            "cgroupDriver",
+                            "How kubelets manage control groups; default systemd.",
+                            Codecs.oneOf(CgroupDriver.values()),
+                            KubeletProfile::cgroupDriver,
+                            (b, value) -> b.cgroupDriver(value)),
+                    Field.many(
+                            "preferredAddressTypes",
+                            "Which address of a node API servers use, in this order; default InternalIP, ExternalIP, Hostname.",
+                            CollectionCodecs.list(Codecs.oneOf(NodeAddressType.values())),
+                            KubeletProfile::preferredAddressTypes,
+                            (b, all) -> b.preferredAddressTypes(all)),
+                    Field.optional(
+                            "configuration",
+                            "Other fields of KubeletConfiguration, merged into kubeadm's defaults; those that hcp sets are refused.",
+                            new KubeletConfigurationCodec(),
+                            KubeletProfile::configuration,
+                            (b, value) -> b.configuration(value))));
+
+    static final ObjectForm<KonnectivityAgentProfile, KonnectivityAgentProfile.Builder> AGENT = new ObjectForm<>(
+            KonnectivityAgentProfile::builder,
+            KonnectivityAgentProfile.Builder::build,
+            List.of(
+                    Field.map(
+                            "extraArgs",
+                            "More flags of the agents, without the leading dashes; those that hcp needs are refused.",
+                            Codecs.TEXT,
+                            KonnectivityAgentProfile::extraArgs,
+                            (b, all) -> b.extraArgs(all)),
+                    Field.group(
+                            "resources",
+                            "Requests and limits; default small requests.",
+                            PodForms.RESOURCES,
+                            KonnectivityAgentProfile::resources,
+                            (b, value) -> b.resources(value)),
+                    Field.many(
+                            "tolerations",
+                            "The taints that agents tolerate; default all.",
+                            CollectionCodecs.list(PodForms.TOLERATION),
+                            KonnectivityAgentProfile::tolerations,
+                            (b, all) -> b.tolerations(all))));
+
+    private NodeForms() {}
+}

@@ -1,0 +1,162 @@
+package io.hcp.core.internal.spec.form;
+
+import io.hcp.api.model.AdditionalVolume;
+import io.hcp.api.model.ConfigMapFiles;
+import io.hcp.api.model.EmptyDirectory;
+import io.hcp.api.model.KeyPath;
+import io.hcp.api.model.Mount;
+import io.hcp.api.model.SecretFiles;
+import java.util.List;
+
+/** The fields of additional volumes and their mounts, named as in Kubernetes. */
+final class VolumeForms {
+    static final ObjectForm<KeyPath, KeyPath.Builder> ITEM = new ObjectForm<>(
+                    KeyPath::builder,
+                    KeyPath.Builder::build,
+                    List.of(
+                            Field.required(
+                                    "key",
+                                    "The key of the entry.",
+                                    Codecs.TEXT,
+                                    KeyPath::key,
+                                    (b, value) -> b.key(value)),
+                            Field.required(
+                                    "path",
+                                    "The path of the file within the volume.",
+                                    Codecs.TEXT,
+                                    KeyPath::path,
+                                    (b, value) -> b.path(value))))
+            .describedAs("An entry as a file.");
+
+    static final ObjectForm<ConfigMapFiles, ConfigMapFiles.Builder> CONFIG_MAP = new ObjectForm<>(
+            ConfigMapFiles::builder,
+            ConfigMapFiles.Builder::build,
+            List.of(
+                    Field.required(
+                            "name",
+                            "The name of the ConfigMap.",
+                            Codecs.text(Schema.subdomain()),
+                            ConfigMapFiles::name,
+                            (b, value) -> b.name(value)),
+                    Field.many(
+                            "items",
+                            "The entries to use; default all, named by their keys.",
+                            CollectionCodecs.list(ITEM),
+                            ConfigMapFiles::items,
+                            (b, all) -> b.items(all)),
+                    Field.optional(
+                            "defaultMode",
+                            "The permissions of the files: 0 to 511; default 420, which is octal 644.",
+                            Codecs.INTEGER.limited(mode -> mode.range(0, 511)),
+                            p -> p.defaultMode().stream().boxed().findAny(),
+                            (b, value) -> b.defaultMode(value)),
+                    Field.flag(
+                            "optional",
+                            "Whether pods start without it; default false.",
+                            ConfigMapFiles::optional,
+                            (b, value) -> b.optional(value))));
+
+    static final ObjectForm<SecretFiles, SecretFiles.Builder> SECRET = new ObjectForm<>(
+            SecretFiles::builder,
+            SecretFiles.Builder::build,
+            List.of(
+                    Field.required(
+                            "secretName",
+                            "The name of a Secret of type hcp.io/containers.",
+                            Codecs.text(Schema.subdomain()),
+                            SecretFiles::secretName,
+                            (b, value) -> b.secretName(value)),
+                    Field.many(
+                            "items",
+                            "The entries to use; default all, named by their keys.",
+                            CollectionCodecs.list(ITEM),
+                            SecretFiles::items,
+                            (b, all) -> b.items(all)),
+                    Field.optional(
+                            "defaultMode",
+                            "The permissions of the files: 0 to 511; default 420, which is octal 644.",
+                            Codecs.INTEGER.limited(mode -> mode.range(0, 511)),
+                            p -> p.defaultMode().stream().boxed().findAny(),
+                            (b, value) -> b.defaultMode(value)),
+                    Field.fixed("optional", Codecs.BOOLEAN, false, PodRefusals.OPTIONAL_SECRET)));
+
+    static final ObjectForm<EmptyDirectory, EmptyDirectory.Builder> EMPTY_DIR = new ObjectForm<>(
+            EmptyDirectory::builder,
+            EmptyDirectory.Builder::build,
+            List.of(
+                    Field.word(
+                            "medium",
+                            "Memory",
+                            "Memory for a directory in memory; default the disk of the node.",
+                            EmptyDirectory::inMemory,
+                            (b, value) -> b.inMemory(value)),
+                    Field.optional(
+                            "sizeLimit",
+                            "How much it may hold; default any amount.",
+                            Codecs.QUANTITY,
+                            EmptyDirectory::sizeLimit,
+                            (b, value) -> b.sizeLimit(value))));
+
+    static final ObjectForm<AdditionalVolume, AdditionalVolume.Builder> VOLUME = new ObjectForm<>(
+                    AdditionalVolume::builder,
+                    AdditionalVolume.Builder::build,
+                    List.of(
+                            Field.required(
+                                    "name",
+                                    "The name by which it is mounted.",
+                                    Codecs.text(Schema.label(63)),
+                                    AdditionalVolume::name,
+                                    (b, value) -> b.name(value)),
+                            Field.optional(
+                                    "configMap",
+                                    "A ConfigMap as its source.",
+                                    CONFIG_MAP,
+                                    AdditionalVolume::configMap,
+                                    (b, value) -> b.configMap(value)),
+                            Field.optional(
+                                    "secret",
+                                    "A Secret as its source.",
+                                    SECRET,
+                                    AdditionalVolume::secret,
+                                    (b, value) -> b.secret(value)),
+                            Field.optional(
+                                    "emptyDir",
+                                    "An empty directory as its source.",
+                                    EMPTY_DIR,
+                                    AdditionalVolume::emptyDir,
+                                    (b, value) -> b.emptyDir(value))))
+            .refusing(PodRefusals.VOLUME)
+            .describedAs("A volume with one source.");
+
+    static final ObjectForm<Mount, Mount.Builder> MOUNT = new ObjectForm<>(
+                    Mount::builder,
+                    Mount.Builder::build,
+                    List.of(
+                            Field.required(
+                                    "name",
+                                    "The name of one of additionalVolumes.",
+                                    Codecs.TEXT,
+                                    Mount::name,
+                                    (b, value) -> b.name(value)),
+                            Field.required(
+                                    "mountPath",
+                                    "The absolute path in the container.",
+                                    Codecs.TEXT,
+                                    Mount::mountPath,
+                                    (b, value) -> b.mountPath(value)),
+                            Field.optional(
+                                    "subPath",
+                                    "A path within the volume; default its root.",
+                                    Codecs.TEXT,
+                                    Mount::subPath,
+                                    (b, value) -> b.subPath(value)),
+                            Field.flag(
+                                    "readOnly",
+                                    "Whether writing is refused; default false.",
+                                    Mount::readOnly,
+                                    (b, value) -> b.readOnly(value))))
+            .refusing(PodRefusals.MOUNT)
+            .describedAs("Where a volume is mounted.");
+
+    private VolumeForms() {}
+}
