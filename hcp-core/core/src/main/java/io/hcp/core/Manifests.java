@@ -5,6 +5,9 @@ import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.form.DataStoreForm;
 import io.hcp.core.internal.spec.form.Documents;
+import io.hcp.core.internal.spec.form.ObjectForm;
+import io.hcp.core.internal.spec.form.TenantForm;
+import io.hcp.core.internal.spec.kamaji.KamajiConverter;
 
 /**
  * Descriptions as text, for configuration files and GitOps: the resources {@code TenantControlPlane} and {@code DataStore} of
@@ -21,10 +24,32 @@ public final class Manifests {
      * @param yamlOrJson one document
      * @return the description
      * @throws InvalidSpecException with everything that is no field, has the wrong form, or is required and missing,
-     *     each with its path, for example {@code spec.networkProfile.serviceCidrs[1]}
+     *     each with its path, for example {@code spec.networkProfile.serviceCidrs[1]}; or with the one problem
+     *     {@code KamajiResource} if the text is for {@link #fromKamaji}
      */
     public static TenantControlPlane read(String yamlOrJson) {
-        return Documents.read(yamlOrJson);
+        return read(TenantForm.TENANT, yamlOrJson);
+    }
+
+    private static <T> T read(ObjectForm<T, ?> form, String text) {
+        try {
+            return Documents.read(form, text);
+        } catch (InvalidSpecException e) {
+            throw KamajiConverter.recognize(text).map(InvalidSpecException::new).orElse(e);
+        }
+    }
+
+    /**
+     * Converts the resources of Kamaji to descriptions. Each field is either in a description or named in a note, and
+     * Kamaji's defaults are written out where they differ. Nothing is read from a cluster.
+     *
+     * @param yamlOrJson any number of documents and lists, as people write them or {@code kubectl get} prints them
+     * @return the descriptions and the notes
+     * @throws InvalidSpecException if the text has no resource of {@code kamaji.clastix.io/v1alpha1}, or one lacks a
+     *     required field or has a value of the wrong form; the paths are Kamaji's
+     */
+    public static Conversion fromKamaji(String yamlOrJson) {
+        return new Conversion(KamajiConverter.convert(yamlOrJson));
     }
 
     /**
@@ -55,7 +80,7 @@ public final class Manifests {
      * @throws InvalidSpecException as {@link #read} does
      */
     public static DataStore readDataStore(String yamlOrJson) {
-        return Documents.read(DataStoreForm.DATA_STORE, yamlOrJson);
+        return read(DataStoreForm.DATA_STORE, yamlOrJson);
     }
 
     /**

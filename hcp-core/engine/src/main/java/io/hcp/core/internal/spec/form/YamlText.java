@@ -7,9 +7,13 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.Load;
@@ -30,11 +34,14 @@ import org.snakeyaml.engine.v2.schema.JsonSchema;
 import org.snakeyaml.engine.v2.schema.Schema;
 
 /** YAML 1.2, of which JSON is a part, as trees of maps, lists, text, numbers and booleans. */
-final class YamlText {
+public final class YamlText {
     private static final LoadSettings READING =
             LoadSettings.builder().setSchema(new ReadingSchema()).build();
     /** Far more than a description needs; reading takes longer than in proportion. */
     private static final int MAX_LENGTH = 1 << 20;
+
+    /** Enough for a list of a thousand objects with their status. */
+    private static final int MAX_STREAM_LENGTH = 16 << 20;
 
     private YamlText() {}
 
@@ -57,16 +64,44 @@ final class YamlText {
      *     every key that a map has twice
      */
     static @Nullable Object read(String text) {
-        if (text.length() > MAX_LENGTH) {
-            throw unreadable("write at most " + MAX_LENGTH + " characters");
+        return load(text, MAX_LENGTH, READING, load -> Optional.ofNullable(load.loadFromString(text)))
+                .orElse(null);
+    }
+
+    /**
+     * Reads all documents of a file that was written for {@code kubectl}.
+     *
+     * @param text YAML or JSON
+     * @return the trees of the documents that are not empty
+     * @throws InvalidSpecException with code {@code YamlInvalid} or {@code DuplicateKey}
+     */
+    public static List<Object> readAll(String text) {
+        LoadSettings settings = LoadSettings.builder()
+                .setSchema(new KubectlSchema())
+                .setCodePointLimit(MAX_STREAM_LENGTH)
+                .build();
+        return load(
+                text,
+                MAX_STREAM_LENGTH,
+                settings,
+                load -> StreamSupport.stream(load.loadAllFromString(text).spliterator(), false)
+                        .filter(Objects::nonNull)
+                        .toList());
+    }
+
+    private static <T> T load(String text, int maxLength, LoadSettings settings, Function<Load, T> reader) {
+        if (text.length() > maxLength) {
+            throw unreadable("write at most " + maxLength + " characters");
         }
         try {
-            return new Load(READING).loadFromString(text);
+            return reader.apply(new Load(settings));
         } catch (DuplicateKeyException e) {
             Problems problems = new Problems();
             Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-            new Compose(READING).composeString(text).ifPresent(node -> duplicates(node, "", seen, problems));
-            problems.throwIfAny();
+            for (Node document : new Compose(settings).composeAllFromString(text)) {
+                duplicates(document, "", seen, problems);
+                problems.throwIfAny();
+            }
             throw invalid(e);
         } catch (YamlEngineException e) {
             throw invalid(e);

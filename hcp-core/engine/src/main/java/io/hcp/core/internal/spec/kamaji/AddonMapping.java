@@ -1,0 +1,27 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import java.util.List;
+
+/** Converts {@code addons}. In Kamaji an add-on is on if it is named, even without fields. */
+final class AddonMapping {
+    static final String ADDONS = "spec.addons.";
+    static final String TUNNEL = ADDONS + "konnectivity";
+
+    private static final int TUNNEL_PORT = 8132;
+
+    private AddonMapping() {}
+
+    static void apply(Translation translation) {
+        for (String addon : List.of(ADDONS + "coreDNS", ADDONS + "kubeProxy", TUNNEL)) {
+            if (translation.source.has(addon)) {
+                translation.target.put(addon + ".enabled", true, addon);
+            }
+        }
+        if (translation.source.has(TUNNEL)) {
+            String port = TUNNEL + ".server.port";
+            translation.target.put(
+                    TUNNEL + ".port", translation.source.take(port).orElse(TUNNEL_PORT), port);
+            translation.target.put(TUNNEL + ".sharesService", true, TUNNEL);
+        }
+    }
+}

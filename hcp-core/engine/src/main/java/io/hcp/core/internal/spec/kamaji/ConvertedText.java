@@ -1,0 +1,40 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import io.hcp.core.internal.spec.form.DataStoreForm;
+import io.hcp.core.internal.spec.form.TenantForm;
+import io.hcp.core.internal.yaml.PortableYaml;
+import java.util.regex.Pattern;
+
+/** Prints converted resources for {@code kubectl}, with their notes as comments. */
+public final class ConvertedText {
+    /** What would end a comment, or is not allowed in one. Names in a file may have any of it. */
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
+    private ConvertedText() {}
+
+    /**
+     * Prints a resource.
+     *
+     * @param resource what became of it
+     * @return one document with its separator; it has only comments if there is no description
+     */
+    public static String yaml(ConvertedResource resource) {
+        StringBuilder text = new StringBuilder("---\n").append(comment("From " + resource.source()));
+        for (KamajiNote note : resource.notes()) {
+            text.append("#\n").append(comment(note.path())).append(comment("  " + note.meaning()));
+            note.remedy().lines().forEach(line -> text.append(comment("  " + line)));
+        }
+        resource.tenant()
+                .map(TenantForm.TENANT::write)
+                .or(() -> resource.dataStore().map(DataStoreForm.DATA_STORE::write))
+                .ifPresent(tree -> {
+                    tree.put("metadata", resource.metadata());
+                    text.append(PortableYaml.write(tree));
+                });
+        return text.toString();
+    }
+
+    private static String comment(String line) {
+        return "# " + UNPRINTABLE.matcher(line).replaceAll("?") + "\n";
+    }
+}

@@ -1,0 +1,101 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import io.hcp.api.model.Component;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Converts the {@code extraArgs} of the programs of Kubernetes, and the fields that are flags or come from flags. */
+final class FlagMapping {
+    private static final String KUBERNETES = "spec.kubernetes.";
+    private static final String CLUSTER_DOMAIN = "cluster.local";
+    /** Kamaji's issuer, whatever the tenant's domain is. */
+    private static final String ISSUER = "https://kubernetes.default.svc." + CLUSTER_DOMAIN;
+
+    private static final List<String> ADDRESS_TYPES = List.of("InternalIP", "ExternalIP", "Hostname");
+    private static final Set<String> LIST_TYPES = Set.of("strings", "int32Slice", "mapStringString", "stringToString");
+    private static final Pattern GATE = Pattern.compile("(?:kube:)?(\\w+) *= *(?i:(true|t|1)|false|f|0)");
+
+    private final Translation translation;
+    private final Map<String, Object> gates = new TreeMap<>();
+
+    private FlagMapping(Translation translation) {
+        this.translation = translation;
+    }
+
+    static void apply(Translation translation) {
+        FlagMapping mapping = new FlagMapping(translation);
+        mapping.convert("apiServer", Component.KUBE_APISERVER, mapping::apiServer);
+        mapping.convert("controllerManager", Component.KUBE_CONTROLLER_MANAGER, flags -> {});
+        mapping.convert("scheduler", Component.KUBE_SCHEDULER, flags -> {});
+        translation.target.put(KUBERNETES + "featureGates", mapping.gates, TenantMapping.DEPLOYMENT + "extraArgs");
+    }
+
+    private void convert(String program, Component component, Consumer<CommandLine> fields) {
+        CommandLine flags = new CommandLine(translation, TenantMapping.DEPLOYMENT + "extraArgs." + program);
+        DroppedFlags.apply(program, flags);
+        flags.takeItems("feature-gates").forEach(gate -> gate(gate, flags.path("feature-gates")));
+        fields.accept(flags);
+        flags.moveTo(TenantMapping.CONTROL_PLANE + program + ".extraArgs", flag -> isList(component, flag));
+    }
+
+    private static boolean isList(Component component, String name) {
+        ReleaseCatalog catalog = ReleaseCatalog.bundled();
+        return catalog.minors().stream()
+                .flatMap(minor -> catalog.find(KubernetesVersion.parse(minor + ".0")).stream())
+                .flatMap(release -> release.flag(component, name).stream())
+                .anyMatch(flag -> LIST_TYPES.contains(flag.type()));
+    }
+
+    private void gate(String item, String path) {
+        Matcher gate = GATE.matcher(item);
+        if (!gate.matches()) {
+            translation.invalid("FlagValueInvalid", path, item, "write NAME=true or NAME=false");
+            return;
+        }
+        Boolean enabled = gate.group(2) != null;
+        if (!gates.computeIfAbsent(gate.group(1), any -> enabled).equals(enabled)) {
+            translation.note(
+                    path,
+                    "Feature gate %s has one value for all programs. The first one is kept.".formatted(gate.group(1)),
+                    "Check it in kubernetes.featureGates.");
+        }
+    }
+
+    private void apiServer(CommandLine flags) {
+        String disabled = "disable-admission-plugins";
+        translation.target.put(
+                KUBERNETES + "admissionPlugins.disabled", flags.takeItems(disabled), flags.path(disabled));
+        List<String> types = translation.source.texts(KUBERNETES + "kubelet.preferredAddressTypes");
+        if (!types.isEmpty() && !types.equals(ADDRESS_TYPES)) {
+            flags.put("kubelet-preferred-address-types", String.join(",", types));
+        }
+        issuers(flags);
+        OidcMapping.apply(translation, flags);
+    }
+
+    /** The default issuer of a description follows its domain, so Kamaji's is written only if that differs. */
+    private void issuers(CommandLine flags) {
+        String field = NetworkMapping.NETWORK + "clusterDomain";
+        String domain = translation.source.text(field).orElse(CLUSTER_DOMAIN);
+        translation.target.put(field, domain, field);
+        String flag = "service-account-issuer";
+        List<String> written = flags.take(flag).stream().distinct().toList();
+        List<String> issuers = written.isEmpty() ? List.of(ISSUER) : written;
+        if (!issuers.get(0).equals("https://kubernetes.default.svc." + domain)) {
+            translation.target.put(KUBERNETES + "serviceAccountIssuer", issuers.get(0), flags.path(flag));
+            String keys = issuers.get(0).replaceFirst("/$", "") + "/openid/v1/jwks";
+            if (flags.has("service-account-jwks-uri", keys)) {
+                flags.take("service-account-jwks-uri"); // which follows from the issuer
+            }
+        }
+        translation.target.put(
+                KUBERNETES + "acceptedServiceAccountIssuers", issuers.subList(1, issuers.size()), flags.path(flag));
+    }
+}

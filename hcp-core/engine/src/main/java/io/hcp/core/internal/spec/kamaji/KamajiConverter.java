@@ -1,0 +1,115 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Converts a file with resources of Kamaji. */
+public final class KamajiConverter {
+    private static final String GROUP = "kamaji.clastix.io/";
+    private static final String API_VERSION = GROUP + "v1alpha1";
+
+    private KamajiConverter() {}
+
+    /**
+     * Converts all resources of a file.
+     *
+     * @param text YAML or JSON, with any number of documents and lists
+     * @return what became of each resource, in the order of the file
+     * @throws InvalidSpecException if there is no resource of Kamaji, or one has values of the wrong form
+     */
+    public static List<ConvertedResource> convert(String text) {
+        List<Map<String, Object>> resources = ResourceStream.read(text);
+        if (resources.stream().noneMatch(KamajiConverter::isOfKamaji)) {
+            throw new InvalidSpecException(Problem.of(
+                    "NoKamajiResource",
+                    "apiVersion",
+                    resources.stream()
+                            .findFirst()
+                            .map(first -> text(first, "apiVersion"))
+                            .orElse(""),
+                    "use a file with a TenantControlPlane or a DataStore of " + API_VERSION));
+        }
+        List<ConvertedResource> converted = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>();
+        for (Map<String, Object> resource : resources) {
+            String source = name(resource);
+            try {
+                converted.add(isOfKamaji(resource) ? convert(source, resource) : foreign(source));
+            } catch (InvalidSpecException e) {
+                problems.addAll((resources.size() > 1 ? e.at("[" + source + "]") : e).problems());
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new InvalidSpecException(problems);
+        }
+        return converted;
+    }
+
+    /**
+     * Explains why a text is no description, if it is a file of Kamaji.
+     *
+     * @param text what could not be read
+     * @return the problem, which says where to go on
+     */
+    public static Optional<Problem> recognize(String text) {
+        try {
+            return ResourceStream.read(text).stream()
+                    .filter(KamajiConverter::isOfKamaji)
+                    .findFirst()
+                    .map(resource -> Problem.of(
+                            "KamajiResource",
+                            "apiVersion",
+                            text(resource, "apiVersion"),
+                            "this is a resource of Kamaji: convert it with Manifests.fromKamaji or"
+                                    + " \"examples/run from-kamaji FILE\", see docs/kamaji.md"));
+        } catch (InvalidSpecException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOfKamaji(Map<String, Object> resource) {
+        return text(resource, "apiVersion").startsWith(GROUP);
+    }
+
+    private static String text(Map<?, ?> fields, String name) {
+        return fields.get(name) instanceof String text ? text : "";
+    }
+
+    private static String name(Map<String, Object> resource) {
+        Map<?, ?> metadata = resource.get("metadata") instanceof Map<?, ?> fields ? fields : Map.of();
+        String namespace = text(metadata, "namespace");
+        return (text(resource, "kind") + " " + (namespace.isEmpty() ? "" : namespace + "/") + text(metadata, "name"))
+                .strip();
+    }
+
+    private static ConvertedResource convert(String source, Map<String, Object> resource) {
+        Translation translation = new Translation(resource);
+        String version = translation.source.text("apiVersion").orElse("");
+        if (!version.equals(API_VERSION)) {
+            throw new InvalidSpecException(Problem.of("UnknownValue", "apiVersion", version, "use " + API_VERSION));
+        }
+        String kind = translation.source.text("kind").orElse("");
+        translation.target.put("apiVersion", "hcp.io/v1alpha1", "apiVersion");
+        translation.target.put("kind", kind, "kind");
+        return switch (kind) {
+            case "TenantControlPlane" -> TenantMapping.convert(source, translation);
+            case "DataStore" -> DataStoreMapping.convert(source, translation);
+            case "KubeconfigGenerator" -> GeneratorMapping.convert(source, translation);
+            default ->
+                throw new InvalidSpecException(Problem.of(
+                        "UnknownValue", "kind", kind, "use one of TenantControlPlane, DataStore, KubeconfigGenerator"));
+        };
+    }
+
+    private static ConvertedResource foreign(String source) {
+        KamajiNote note = new KamajiNote(
+                "apiVersion",
+                "This is no resource of Kamaji, and is left out.",
+                "Apply it from the original file if you still need it.");
+        return new ConvertedResource(source, Map.of(), Optional.empty(), Optional.empty(), List.of(note));
+    }
+}

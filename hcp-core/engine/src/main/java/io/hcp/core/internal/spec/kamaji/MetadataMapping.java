@@ -1,0 +1,89 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** Converts {@code metadata}. */
+final class MetadataMapping {
+    /** What the API server and Kamaji's controllers write. */
+    private static final List<String> GENERATED = List.of(
+            "creationTimestamp",
+            "deletionGracePeriodSeconds",
+            "finalizers",
+            "generateName",
+            "generation",
+            "managedFields",
+            "resourceVersion",
+            "selfLink",
+            "uid");
+
+    private static final List<Gap> GAPS = List.of(
+            new Gap(
+                    "metadata.ownerReferences",
+                    "Another object owns this one, as with Cluster API. It does not own the description, and goes on managing Kamaji's resource.",
+                    "Stop that controller from managing it before you move it."),
+            new Gap(
+                    "metadata.deletionTimestamp",
+                    "Kamaji is deleting this resource.",
+                    "Apply the description only if you want it back."));
+
+    private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
+
+    /** Helm and GitOps tools prune an object that has their label and is not in their source. */
+    private static final Pattern TRACKING = Pattern.compile(
+            "app\\.kubernetes\\.io/(?:instance|managed-by)|(?:[a-z]+\\.toolkit\\.fluxcd\\.io|argocd\\.argoproj\\.io|applyset\\.kubernetes\\.io|kapp\\.k14s\\.io)/.*");
+
+    private MetadataMapping() {}
+
+    /** {@return the metadata of the printed description} */
+    static Map<String, Object> apply(Translation translation) {
+        SourceFields source = translation.source;
+        Map<String, Object> metadata = new LinkedHashMap<>();
+        String name = source.text("metadata.name").orElse("");
+        if (name.isEmpty()) {
+            translation.invalid("Required", "metadata.name", "", "write the name");
+        }
+        translation.target.put("metadata.name", name, "metadata.name");
+        metadata.put("name", name);
+        source.text("metadata.namespace").ifPresent(namespace -> metadata.put("namespace", namespace));
+        Map<String, Object> labels = labels(translation);
+        if (!labels.isEmpty()) {
+            metadata.put("labels", labels);
+        }
+        annotations(translation);
+        GENERATED.forEach(field -> source.take("metadata." + field));
+        GAPS.forEach(gap -> gap.apply(translation));
+        return Collections.unmodifiableMap(metadata);
+    }
+
+    private static Map<String, Object> labels(Translation translation) {
+        Map<String, Object> labels = new TreeMap<>();
+        translation.source.map("metadata.labels").forEach((key, value) -> {
+            if (TRACKING.matcher(key).matches()) {
+                translation.note(
+                        "metadata.labels[" + key + "]",
+                        "This label is left out: the tool that tracks objects by it could prune the new one.",
+                        "Add the description to the source of that tool, if you use one.");
+            } else {
+                labels.put(key, value.toString());
+            }
+        });
+        return Collections.unmodifiableMap(labels);
+    }
+
+    /** None is copied: several tools keep the whole resource in one, with its inline credentials. */
+    private static void annotations(Translation translation) {
+        for (String key : translation.source.map("metadata.annotations").keySet()) {
+            String path = "metadata.annotations[" + key + "]";
+            if (key.contains("kamaji.clastix.io/")) {
+                translation.note(path, "This annotation instructs Kamaji only, and is left out.", "Nothing to do.");
+            } else if (!key.equals(LAST_APPLIED)) {
+                translation.note(path, "Annotations are not copied.", "Add it again if one of your tools reads it.");
+            }
+        }
+    }
+}

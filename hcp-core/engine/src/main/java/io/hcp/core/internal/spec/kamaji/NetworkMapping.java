@@ -1,0 +1,137 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.Cidr;
+import io.hcp.api.model.IpAddress;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Converts how a tenant is reached, and its ranges of addresses. */
+final class NetworkMapping {
+    static final String NETWORK = "spec.networkProfile.";
+
+    private static final String SERVICE = "spec.controlPlane.service.";
+    private static final int PORT = 6443;
+    private static final int DNS_INDEX_IPV4 = 10;
+    private static final int DNS_INDEX_IPV6 = 0x10;
+
+    private final Translation translation;
+    private final SourceFields source;
+    private final Set<String> certSans = new LinkedHashSet<>();
+
+    private NetworkMapping(Translation translation) {
+        this.translation = translation;
+        this.source = translation.source;
+    }
+
+    static void apply(Translation translation) {
+        new NetworkMapping(translation).convert();
+    }
+
+    private void convert() {
+        String exposure = source.text(SERVICE + "serviceType").orElse("LoadBalancer");
+        translation.target.put(NETWORK + "exposure", exposure, SERVICE + "serviceType");
+        translation.moveMap(SERVICE + "additionalMetadata.labels", NETWORK + "serviceLabels");
+        translation.moveMap(SERVICE + "additionalMetadata.annotations", NETWORK + "serviceAnnotations");
+        translation.move(NETWORK + "loadBalancerClass", NETWORK + "loadBalancerClass");
+        translation.move(NETWORK + "loadBalancerSourceRanges", NETWORK + "loadBalancerSourceRanges");
+        put("port", source.take(NETWORK + "port").orElse(PORT));
+        put("egressPolicy", "Unrestricted");
+        source.texts(NETWORK + "certSANs").forEach(this::addName);
+        source.text(NETWORK + "address").ifPresent(address -> address(address, exposure));
+        source.text(NETWORK + "advertiseAddress").ifPresent(this::advertised);
+        route("ingress", "Ingress");
+        route("gateway", "TLSRoute");
+        put("certSANs", List.copyOf(certSans));
+        List<String> services = ranges("serviceCidr", "10.96.0.0/16");
+        ranges("podCidr", "10.244.0.0/16");
+        List<String> dns = source.texts(NETWORK + "dnsServiceIPs");
+        put(
+                "dnsServiceIPs",
+                dns.isEmpty()
+                        ? services.stream().flatMap(NetworkMapping::dnsAddress).toList()
+                        : dns);
+    }
+
+    private void put(String field, Object value) {
+        translation.target.put(NETWORK + field, value, NETWORK + field);
+    }
+
+    private void addName(String name) {
+        if (!name.isEmpty()) {
+            certSans.add(name.toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** With ClusterIP, the address of a description would be that of the Service. */
+    private void address(String address, String exposure) {
+        if (exposure.equals("ClusterIP")) {
+            addName(address);
+            translation.note(
+                    NETWORK + "address",
+                    "With exposure ClusterIP, kubeconfigs and nodes get the address of the Service. This one is in certSANs only.",
+                    "If a load balancer of your own has it, set exposure: NodePort, address and nodePort in networkProfile.");
+        } else {
+            translation.target.put(
+                    NETWORK + (IpAddress.isValid(address) ? "address" : "hostname"), address, NETWORK + "address");
+        }
+    }
+
+    private void advertised(String address) {
+        addName(address);
+        translation.note(
+                NETWORK + "advertiseAddress",
+                "A tenant has one address for nodes and for its administrators. This second one is in certSANs only.",
+                "If nodes reach no other, write it as networkProfile.address, with exposure NodePort.");
+    }
+
+    private void route(String field, String kind) {
+        String path = TenantMapping.CONTROL_PLANE + field;
+        if (source.has(path)) {
+            source.text(path + ".hostname").ifPresent(host -> addName(host.replaceFirst(":\\d+$", "")));
+            source.take(path);
+            translation.note(
+                    path,
+                    "No %s is created. Its host name is in certSANs, but kubeconfigs and nodes get the address of the Service."
+                            .formatted(kind),
+                    ("For clients, create the %s yourself, with TLS passthrough to the Service that has the tenant's name."
+                                    + " For nodes, set exposure: LoadBalancer and hostname in networkProfile, and point the name there.")
+                            .formatted(kind));
+        }
+    }
+
+    /** Kamaji sorts the ranges as text, and so decides which address family is the primary one. */
+    private List<String> ranges(String field, String usual) {
+        String one = NETWORK + field;
+        String several = one + "s";
+        String single = source.text(one).orElse(usual);
+        List<String> written = source.texts(several).stream().distinct().toList();
+        List<String> ranges =
+                written.isEmpty() ? List.of(single) : written.stream().sorted().toList();
+        if (!single.equals(usual) && !ranges.contains(single)) {
+            translation.note(one, "Kamaji ignores it beside " + field + "s, so it is left out.", "Nothing to do.");
+        }
+        if (!written.isEmpty() && !written.equals(ranges)) {
+            translation.note(
+                    several,
+                    "Kamaji uses these ranges in alphabetical order, which the description keeps.",
+                    "For a new tenant, put the primary address family first.");
+        }
+        translation.target.put(several, ranges, written.isEmpty() ? one : several);
+        return ranges;
+    }
+
+    private static Stream<String> dnsAddress(String services) {
+        try {
+            Cidr range = Cidr.parse(services);
+            int index = range.isIpv4() ? DNS_INDEX_IPV4 : DNS_INDEX_IPV6;
+            boolean fits = range.hostBits() >= Integer.SIZE - Integer.numberOfLeadingZeros(index);
+            return fits ? Stream.of(range.address(index).toString()) : Stream.empty();
+        } catch (InvalidSpecException e) {
+            return Stream.empty(); // reported when the description is read
+        }
+    }
+}

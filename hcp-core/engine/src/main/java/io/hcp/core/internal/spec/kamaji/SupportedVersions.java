@@ -1,0 +1,39 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
+import java.util.Optional;
+
+/** Compares a tenant's version with the minors of the catalog. */
+final class SupportedVersions {
+    private SupportedVersions() {}
+
+    private static KubernetesVersion oldest() {
+        return KubernetesVersion.parse(
+                ReleaseCatalog.bundled().minors().iterator().next() + ".0");
+    }
+
+    static boolean isTooOld(KubernetesVersion version) {
+        return version.compareTo(oldest()) < 0;
+    }
+
+    /** {@return the version that the tenant will have when it can be planned} */
+    static KubernetesVersion raised(KubernetesVersion version) {
+        return isTooOld(version) ? oldest() : version;
+    }
+
+    static Optional<KamajiNote> note(KubernetesVersion version) {
+        String oldest = oldest().minorVersion();
+        return Optional.of(new KamajiNote(
+                        "spec.kubernetes.version",
+                        "Kubernetes %s is too old: the description is refused until it has one of the minors %s."
+                                .formatted(
+                                        version.minorVersion(),
+                                        String.join(
+                                                ", ", ReleaseCatalog.bundled().minors())),
+                        "First upgrade the tenant and its nodes under Kamaji to %s, one minor at a time, then convert it again."
+                                        .formatted(oldest)
+                                + " For a new tenant, write a release of %s or later.".formatted(oldest)))
+                .filter(note -> isTooOld(version));
+    }
+}

@@ -1,0 +1,114 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import io.hcp.api.error.Problem;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.form.TenantForm;
+import io.hcp.core.internal.spec.rules.ClusterRules;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Converts a {@code TenantControlPlane}. */
+final class TenantMapping {
+    static final String DEPLOYMENT = "spec.controlPlane.deployment.";
+    static final String CONTROL_PLANE = "spec.controlPlane.";
+
+    private static final String VERSION = "spec.kubernetes.version";
+    private static final int REPLICAS = 2;
+
+    /** What Kamaji enables if a tenant names no plugins. */
+    private static final List<String> ADMISSION_PLUGINS = List.of(
+            "CertificateApproval",
+            "CertificateSigning",
+            "CertificateSubjectRestriction",
+            "DefaultIngressClass",
+            "DefaultStorageClass",
+            "DefaultTolerationSeconds",
+            "LimitRanger",
+            "MutatingAdmissionWebhook",
+            "NamespaceLifecycle",
+            "PersistentVolumeClaimResize",
+            "Priority",
+            "ResourceQuota",
+            "RuntimeClass",
+            "ServiceAccount",
+            "StorageObjectInUseProtection",
+            "TaintNodesByCondition",
+            "ValidatingAdmissionWebhook");
+
+    private TenantMapping() {}
+
+    static ConvertedResource convert(String source, Translation translation) {
+        Map<String, Object> metadata = MetadataMapping.apply(translation);
+        version(translation);
+        replicas(translation);
+        dataStore(translation);
+        admissionPlugins(translation);
+        translation.target.put("spec.pki.keyAlgorithm", "RSA-2048", "spec");
+        NetworkMapping.apply(translation);
+        FlagMapping.apply(translation);
+        PodMapping.apply(translation);
+        AddonMapping.apply(translation);
+        ImageMapping.apply(translation);
+        KubeletMapping.apply(translation);
+        TenantGaps.ALL.forEach(gap -> gap.apply(translation));
+        TenantControlPlane tenant = translation.read(TenantForm.TENANT);
+        List<KamajiNote> notes = Stream.of(
+                        SupportedVersions.note(tenant.kubernetesVersion()).stream(),
+                        problems(tenant).stream().map(translation::refusal),
+                        translation.notes().stream())
+                .flatMap(some -> some)
+                .toList();
+        return new ConvertedResource(source, metadata, Optional.of(tenant), Optional.empty(), notes);
+    }
+
+    /** What a plan would refuse, once the version is raised. */
+    private static List<Problem> problems(TenantControlPlane tenant) {
+        TenantControlPlane raised = tenant.withKubernetesVersion(SupportedVersions.raised(tenant.kubernetesVersion()));
+        return SpecValidator.problems(ClusterDefaults.resolve(raised, Optional.empty()), ClusterRules.ALL);
+    }
+
+    private static void version(Translation translation) {
+        translation
+                .source
+                .take(VERSION)
+                .ifPresentOrElse(
+                        version -> translation.target.put(VERSION, version, VERSION),
+                        () -> translation.invalid("Required", VERSION, "", "write a release, for example v1.36.3"));
+    }
+
+    private static void replicas(Translation translation) {
+        String path = DEPLOYMENT + "replicas";
+        int replicas = translation.source.number(path).orElse(REPLICAS);
+        if (replicas == 0) {
+            translation.note(
+                    path,
+                    "A tenant cannot sleep with 0 replicas. The description has 1, so applying it starts the tenant.",
+                    "Apply it when the tenant is needed.");
+        }
+        translation.target.put(CONTROL_PLANE + "replicas", replicas == 0 ? 1 : replicas, path);
+    }
+
+    /** Without a name, a description would ask for an etcd of its own. */
+    private static void dataStore(Translation translation) {
+        String path = "spec.dataStore";
+        Optional<String> name = translation.source.text(path);
+        if (name.isEmpty()) {
+            translation.note(
+                    path,
+                    "Kamaji chooses the datastore by its flag --datastore. The description names \"default\", as Kamaji's chart does.",
+                    "Correct dataStore.name if yours is another one, or remove it to give the tenant an etcd of its own.");
+        }
+        translation.target.put(path + ".name", name.orElse("default"), path);
+    }
+
+    private static void admissionPlugins(Translation translation) {
+        String path = "spec.kubernetes.admissionControllers";
+        boolean written = translation.source.has(path);
+        List<String> named = translation.source.texts(path).stream().distinct().toList();
+        translation.target.put("spec.kubernetes.admissionPlugins.enabled", written ? named : ADMISSION_PLUGINS, path);
+    }
+}

@@ -1,0 +1,88 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import io.hcp.core.internal.spec.form.ObjectForm;
+import io.hcp.core.internal.spec.form.Problems;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The conversion of one resource: what is left of it, what was written, and the notes. Not thread-safe. */
+final class Translation {
+    private final Problems problems = new Problems();
+    private final List<KamajiNote> notes = new ArrayList<>();
+
+    final SourceFields source;
+    final TargetFields target = new TargetFields();
+
+    Translation(Map<String, Object> resource) {
+        source = new SourceFields(resource, problems);
+    }
+
+    void note(String path, String meaning, String remedy) {
+        notes.add(new KamajiNote(path, meaning, remedy));
+    }
+
+    /** Records what Kamaji would not accept either. */
+    void invalid(String code, String path, Object value, String remedy) {
+        problems.add(code, path, value, remedy);
+    }
+
+    /** Moves a field that has the same form in both. */
+    void move(String from, String to) {
+        source.take(from).ifPresent(value -> target.put(to, value, from));
+    }
+
+    /** Moves labels or annotations. */
+    void moveMap(String from, String to) {
+        target.put(to, source.map(from), from);
+    }
+
+    /** {@return the notes, with those on the fields that are left; call it once all known fields are taken} */
+    List<KamajiNote> notes() {
+        List<KamajiNote> all = new ArrayList<>(notes);
+        all.addAll(source.unknown());
+        problems.throwIfAny();
+        return all;
+    }
+
+    /**
+     * Reads what was written. A part of a Kubernetes type that the form lacks is left out with a note.
+     *
+     * @throws InvalidSpecException with the paths of Kamaji's resource, if a value has the wrong form
+     */
+    <T> T read(ObjectForm<T, ?> form) {
+        problems.throwIfAny();
+        Problems found = new Problems();
+        Optional<T> read = form.read(target.tree(), "", found);
+        for (Problem problem : found.list()) {
+            String origin = target.origin(problem.path());
+            if (problem.code().equals("UnknownField") && target.remove(problem.path())) {
+                note(origin, "This field has no counterpart and is left out.", sentence(problem.remedy()));
+            } else {
+                problems.add(problem.code(), origin, problem.value(), problem.remedy());
+            }
+        }
+        return read.orElseGet(() -> read(form));
+    }
+
+    /** {@return a note that the description is refused as long as it has a value} */
+    KamajiNote refusal(Problem problem) {
+        // Flags and variables may hold passwords.
+        boolean shown = !problem.value().isEmpty()
+                && !problem.path().contains("extraArgs")
+                && !problem.path().contains(".env");
+        return new KamajiNote(
+                target.origin(problem.path()),
+                "The description is refused until you change %s%s."
+                        .formatted(problem.path(), shown ? ", which is " + problem.value() : ""),
+                sentence(problem.remedy()));
+    }
+
+    private static String sentence(String remedy) {
+        return remedy.substring(0, 1).toUpperCase(Locale.ROOT) + remedy.substring(1) + ".";
+    }
+}
