@@ -56,7 +56,13 @@ public final class FieldSamples {
      */
     public static List<FieldSample> all() {
         Map<String, FieldSample> written = Stream.of(
-                        controlPlane(), kubernetes(), network(), dataStore(), pki(), MaintenanceSamples.all())
+                        controlPlane(),
+                        kubernetes(),
+                        network(),
+                        dataStore(),
+                        pki(),
+                        MaintenanceSamples.all(),
+                        AdditionSamples.all())
                 .flatMap(samples -> samples)
                 .collect(Collectors.toMap(FieldSample::path, sample -> sample));
         List<FieldSample> all = Documents.paths().stream()

@@ -4,10 +4,12 @@ import io.hcp.api.model.ComponentProfile;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.PodProfile;
 import io.hcp.api.model.ResourceProfile;
+import io.hcp.api.model.SelectorOperator;
 import io.hcp.api.model.TaintEffect;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.Toleration;
 import io.hcp.api.model.TolerationOperator;
+import io.hcp.api.model.UnsatisfiableAction;
 import io.hcp.api.model.UserIds;
 import java.time.Duration;
 import java.util.Map;
@@ -50,27 +52,43 @@ final class PodSamples {
     }
 
     static Stream<FieldSample> pods(String owner, Change<PodProfile.Builder> change) {
+        Stream<FieldSample> tolerations = tolerations(
+                owner + "pods.", (tenant, toleration) -> change.apply(tenant, p -> p.addToleration(toleration)));
+        return Stream.concat(
+                tolerations,
+                Stream.of(
+                        pods(owner, "nodeSelector[]", change, p -> p.putNodeSelector("example.com/pool", "tenants")),
+                        pods(
+                                owner,
+                                "affinity",
+                                change,
+                                p -> p.affinity(a -> a.nodeAffinity(n -> n.addRequired(t -> t.addMatchExpression(
+                                        e -> e.key("example.com/pool").operator(SelectorOperator.EXISTS)))))),
+                        pods(
+                                owner,
+                                "topologySpreadConstraints",
+                                change,
+                                p -> p.addTopologySpreadConstraint(c -> c.maxSkew(1)
+                                        .topologyKey("example.com/rack")
+                                        .whenUnsatisfiable(UnsatisfiableAction.SCHEDULE_ANYWAY))),
+                        pods(owner, "priorityClassName", change, p -> p.priorityClassName("tenants")),
+                        pods(owner, "runtimeClassName", change, p -> p.runtimeClassName("gvisor")),
+                        pods(owner, "labels[]", change, p -> p.putLabel("team", "platform")),
+                        pods(owner, "annotations[]", change, p -> p.putAnnotation("example.com/owner", "jane")),
+                        pods(owner, "userIds", change, p -> p.userIds(UserIds.FROM_NAMESPACE))));
+    }
+
+    static Stream<FieldSample> tolerations(String owner, Change<Toleration.Builder> change) {
         Consumer<Toleration.Builder> pool = t -> t.key("example.com/pool").effect(TaintEffect.NO_EXECUTE);
-        return Stream.of(
-                pods(owner, "nodeSelector[]", change, p -> p.putNodeSelector("example.com/pool", "tenants")),
-                pods(owner, "tolerations[].key", change, p -> p.addToleration(pool)),
-                pods(
-                        owner,
-                        "tolerations[].operator",
-                        change,
-                        p -> p.addToleration(pool.andThen(t -> t.operator(TolerationOperator.EXISTS)))),
-                pods(owner, "tolerations[].value", change, p -> p.addToleration(pool.andThen(t -> t.value("tenants")))),
-                pods(owner, "tolerations[].effect", change, p -> p.addToleration(pool)),
-                pods(
-                        owner,
-                        "tolerations[].tolerationSeconds",
-                        change,
-                        p -> p.addToleration(pool.andThen(t -> t.tolerationSeconds(Duration.ofSeconds(60))))),
-                pods(owner, "priorityClassName", change, p -> p.priorityClassName("tenants")),
-                pods(owner, "runtimeClassName", change, p -> p.runtimeClassName("gvisor")),
-                pods(owner, "labels[]", change, p -> p.putLabel("team", "platform")),
-                pods(owner, "annotations[]", change, p -> p.putAnnotation("example.com/owner", "jane")),
-                pods(owner, "userIds", change, p -> p.userIds(UserIds.FROM_NAMESPACE)));
+        Map<String, Consumer<Toleration.Builder>> fields = Map.of(
+                "key", pool,
+                "operator", pool.andThen(t -> t.operator(TolerationOperator.EXISTS)),
+                "value", pool.andThen(t -> t.value("tenants")),
+                "effect", pool,
+                "tolerationSeconds", pool.andThen(t -> t.tolerationSeconds(Duration.ofSeconds(60))));
+        return fields.entrySet().stream()
+                .map(field -> new FieldSample(
+                        owner + "tolerations[]." + field.getKey(), tenant -> change.apply(tenant, field.getValue())));
     }
 
     private static FieldSample pods(

@@ -130,12 +130,20 @@ final class FieldMatrix {
         SortedMap<String, String> after = Documents.values(wanted);
         SortedMap<String, String> all = new TreeMap<>(before);
         all.putAll(after);
+        if (all.keySet().stream().anyMatch(concrete -> isPart(concrete, path))) {
+            return before.keySet().stream().anyMatch(concrete -> isPart(concrete, path)) ? "" : "unset → set";
+        }
         return all.keySet().stream()
                 .filter(concrete -> concrete.replaceAll("\\[[^\\]]*\\]", "[]").equals(path))
                 .filter(concrete ->
                         !Optional.ofNullable(before.get(concrete)).equals(Optional.ofNullable(after.get(concrete))))
                 .map(concrete -> key(concrete) + shown(before.get(concrete)) + " → " + shown(after.get(concrete)))
                 .collect(Collectors.joining(", "));
+    }
+
+    /** A type of Kubernetes, such as a container, counts as one field. */
+    private static boolean isPart(String concrete, String path) {
+        return concrete.startsWith(path + ".") || concrete.startsWith(path + "[");
     }
 
     /** Which entry of a map it is. */

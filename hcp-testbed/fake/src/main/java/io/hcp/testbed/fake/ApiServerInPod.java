@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 
 /** What the API server of an imagined pod says. */
 final class ApiServerInPod {
+    private static final Pattern VERSION = Pattern.compile(":v(\\d+\\.\\d+\\.\\d+)");
     private static final Pattern PREFIX = Pattern.compile("--etcd-prefix=/(\\w+)");
 
     private ApiServerInPod() {}
@@ -27,9 +28,14 @@ final class ApiServerInPod {
                 .map(container -> String.valueOf(container.get("image")))
                 .findFirst()
                 .orElse("");
+        String version = VERSION.matcher(image)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst()
+                .orElse("");
         boolean allowed = etcdUser(pod).map(world.etcd()::letWrite).orElse(true);
         String certificate = shown(world, pod, PodTopology.PORTS.apiServer()).orElse("");
-        return new Answer(true, allowed, image.substring(image.lastIndexOf(":v") + 2), certificate, allowed);
+        return new Answer(true, allowed, version, certificate, allowed);
     }
 
     /** Whose part of a shared etcd an API server keeps its keys in. */

@@ -119,6 +119,9 @@ final class ApiServerBlueprint {
         }
         flags.credential("kubelet-client-certificate", "kubelet-client-key", layout, "apiserver-kubelet-client")
                 .set("kubelet-preferred-address-types", "InternalIP,ExternalIP,Hostname")
+                .list(
+                        "kubelet-preferred-address-types",
+                        input.tenant().kubernetes().kubelet().preferredAddressTypes())
                 .credential("proxy-client-cert-file", "proxy-client-key-file", layout, "front-proxy-client");
         if (input.tenant().addons().konnectivity()) {
             give(

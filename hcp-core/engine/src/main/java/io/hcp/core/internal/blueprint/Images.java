@@ -1,11 +1,13 @@
 package io.hcp.core.internal.blueprint;
 
+import io.hcp.api.model.ImageOverride;
 import io.hcp.api.model.RegistrySettings;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.catalog.Release;
 import io.hcp.konnectivity.TunnelServer;
+import java.util.Optional;
 
-/** The names of images. Another registry has them by the same paths. */
+/** The names of images. Another registry has them by the same paths, unless the description names others. */
 public final class Images {
     private static final String REGISTRY = "registry.k8s.io";
 
@@ -89,8 +91,14 @@ public final class Images {
         return name(tenant.controlPlane().registrySettings(), registry(tenant), image);
     }
 
+    /** A digest belongs to a tag, so that it cannot hold an image at the version before an upgrade. */
     private static String name(RegistrySettings settings, String registry, String image) {
-        String digest = settings.imageDigests().get(image);
-        return registry + "/" + image + (digest == null ? "" : "@" + digest);
+        String usual = image.substring(0, image.indexOf(':'));
+        Optional<ImageOverride> other = Optional.ofNullable(settings.images().get(usual));
+        String suffix = other.flatMap(ImageOverride::tagSuffix).orElse("");
+        String tag = other.flatMap(ImageOverride::tag).orElse(image.substring(usual.length() + 1) + suffix);
+        String digest = settings.imageDigests().get(usual + ":" + tag);
+        return other.flatMap(ImageOverride::repository).orElse(registry + "/" + usual) + ":" + tag
+                + (digest == null ? "" : "@" + digest);
     }
 }

@@ -53,7 +53,8 @@ final class KineBlueprint {
                 .set("listen-address", socket(input))
                 .set("metrics-bind-address", input.listens(Component.KINE) + ":" + health)
                 .set("datastore-max-open-connections", CONNECTIONS)
-                .set("datastore-max-idle-connections", CONNECTIONS / 2);
+                .set("datastore-max-idle-connections", CONNECTIONS / 2)
+                .add(input.tenant().controlPlane().kine().extraArgs());
         HealthCheck check =
                 new HealthCheck(input.listens(Component.KINE), health, "/metrics", "/metrics", Authority.CLUSTER, true);
         return new ComponentBlueprint(Component.KINE, VERSION, flags.values(), files, check);

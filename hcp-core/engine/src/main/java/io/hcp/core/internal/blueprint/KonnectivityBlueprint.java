@@ -28,7 +28,8 @@ public final class KonnectivityBlueprint {
                                 layout.key(TunnelServer.CERTIFICATE),
                                 layout.kubeconfig(Component.KONNECTIVITY_SERVER)),
                         input.revision()))
-                .add(input.placed(Component.KONNECTIVITY_SERVER));
+                .add(input.placed(Component.KONNECTIVITY_SERVER))
+                .add(input.tenant().controlPlane().konnectivityServer().extraArgs());
         HealthCheck health = new HealthCheck(
                 input.listens(Component.KONNECTIVITY_SERVER),
                 ports.health(),

@@ -10,11 +10,14 @@ import io.hcp.core.internal.spec.rules.AddonRules;
 import io.hcp.core.internal.spec.rules.AdmissionRules;
 import io.hcp.core.internal.spec.rules.AuditRules;
 import io.hcp.core.internal.spec.rules.ChangeRules;
+import io.hcp.core.internal.spec.rules.ContainerRules;
 import io.hcp.core.internal.spec.rules.DataStoreRules;
 import io.hcp.core.internal.spec.rules.EncryptionRules;
 import io.hcp.core.internal.spec.rules.FeatureRules;
 import io.hcp.core.internal.spec.rules.FlagRules;
+import io.hcp.core.internal.spec.rules.ImageRules;
 import io.hcp.core.internal.spec.rules.IssuerRules;
+import io.hcp.core.internal.spec.rules.KubeletRules;
 import io.hcp.core.internal.spec.rules.LifecycleRules;
 import io.hcp.core.internal.spec.rules.NetworkRules;
 import io.hcp.core.internal.spec.rules.NodeRangeRules;
@@ -26,6 +29,7 @@ import io.hcp.core.internal.spec.rules.RotationRules;
 import io.hcp.core.internal.spec.rules.Rule;
 import io.hcp.core.internal.spec.rules.SharedStoreRules;
 import io.hcp.core.internal.spec.rules.TenantRules;
+import io.hcp.core.internal.spec.rules.VolumeRules;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,6 +60,10 @@ public final class SpecValidator {
                     AddonRules.ALL,
                     LifecycleRules.ALL,
                     PodRules.ALL,
+                    ImageRules.ALL,
+                    ContainerRules.ALL,
+                    VolumeRules.ALL,
+                    KubeletRules.ALL,
                     ResourceRules.ALL)
             .flatMap(List::stream)
             .toList();

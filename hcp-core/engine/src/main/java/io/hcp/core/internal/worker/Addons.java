@@ -92,7 +92,8 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
             case KUBE_PROXY -> Images.kubeProxy(tenant);
             case METRICS_SERVER -> Images.metricsServer(tenant);
             case KONNECTIVITY ->
-                TunnelAgents.variant(TunnelServer.addons(tenant), Images.konnectivityAgent(tenant), revision);
+                TunnelAgents.variant(TunnelServer.addons(tenant), Images.konnectivityAgent(tenant), revision)
+                        + agent().variant();
             case KUBELETS -> tenant.kubernetesVersion().minorVersion();
             case NODE_PROXY -> Images.haproxy(tenant) + "@" + nodeAddress();
         };
@@ -162,8 +163,14 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
                 "server-host", server.getHost().replaceAll("[\\[\\]]", "")); // an IPv6 address has them in a URL alone
         values.put("server-port", String.valueOf(server.getPort()));
         return addon == Addon.KONNECTIVITY
-                ? Template.fill(TunnelAgents.template(revision), values)
+                ? Template.fill(TunnelAgents.template(revision), values).stream()
+                        .map(agent()::applyTo)
+                        .toList()
                 : Template.read(addon.title(), values);
+    }
+
+    private AgentSettings agent() {
+        return new AgentSettings(tenant.addons().konnectivityAgent());
     }
 
     private String nodeAddress() {

@@ -2,6 +2,7 @@ package io.hcp.core.internal.worker;
 
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.KubeletProfile;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Images;
@@ -11,6 +12,7 @@ import io.hcp.core.internal.yaml.PortableYaml;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -39,14 +41,18 @@ public record Joining(TenantControlPlane tenant, Release release, URI server) {
     }
 
     /**
-     * Returns the objects. What somebody has changed in the configuration of kubelets stays, as {@code kubeadm upgrade} keeps it.
+     * Returns the objects. What somebody has changed in the configuration of kubelets stays, as {@code kubeadm upgrade} keeps it,
+     * unless the description has one.
      *
      * @param authorities whom machines are to trust, as PEM
      * @return the objects, in the order in which they need each other
      */
     public List<TenantObject> objects(String authorities) {
+        KubeletProfile kubelet = tenant.kubernetes().kubelet();
+        boolean described =
+                kubelet.cgroupDriver().isPresent() || kubelet.configuration().isPresent();
         return read(authorities).stream()
-                .map(object -> object.name().equals(KUBELET) ? object.unlessEdited() : object)
+                .map(object -> object.name().equals(KUBELET) && !described ? object.unlessEdited() : object)
                 .toList();
     }
 
@@ -70,15 +76,30 @@ public record Joining(TenantControlPlane tenant, Release release, URI server) {
                         Map.entry("kubelet", kubelet(network))));
     }
 
-    /** As kubeadm of the tenant's minor would have it, with the tenant's names. */
+    /** As kubeadm of the tenant's minor would have it, with the tenant's names and settings. */
     private String kubelet(NetworkProfile network) {
         Map<String, Object> configuration =
                 new TreeMap<>(release.configuration().kubeletDefaults());
+        KubeletProfile kubelet = tenant.kubernetes().kubelet();
+        kubelet.configuration()
+                .ifPresent(own ->
+                        own.fields().forEach((name, value) -> configuration.merge(name, value, Joining::merged)));
+        kubelet.cgroupDriver().ifPresent(driver -> configuration.put("cgroupDriver", driver.toString()));
         configuration.put(
                 "clusterDNS",
                 network.dnsServiceIps().stream().map(IpAddress::toString).toList());
         configuration.put("clusterDomain", domain(network));
         return PortableYaml.write(configuration);
+    }
+
+    private static Object merged(Object usual, Object wanted) {
+        if (!(usual instanceof Map<?, ?> defaults && wanted instanceof Map<?, ?> fields)) {
+            return wanted;
+        }
+        Map<Object, Object> all = new TreeMap<>(Comparator.comparing(Object::toString));
+        all.putAll(defaults);
+        fields.forEach((name, value) -> all.merge(name, value, Joining::merged));
+        return all;
     }
 
     static String domain(NetworkProfile network) {

@@ -43,6 +43,24 @@ class SpecTableTest {
         LOCAL("{spec: %s}", "spec"),
         CLUSTER("%s", ""),
         PODS("{spec: {controlPlane: {pods: %s}}}", "spec.controlPlane.pods"),
+        PLANE("{spec: {controlPlane: %s}}", "spec.controlPlane"),
+        CONTAINER("{spec: {controlPlane: {additionalContainers: [%s]}}}", "spec.controlPlane.additionalContainers[0]"),
+        VOLUME("{spec: {controlPlane: {additionalVolumes: [%s]}}}", "spec.controlPlane.additionalVolumes[0]"),
+        MOUNT(
+                "{spec: {controlPlane: {additionalVolumes: [{name: v, emptyDir: {}}], apiServer: {volumeMounts: [%s]}}}}",
+                "spec.controlPlane.apiServer.volumeMounts"),
+        NODES(
+                "{spec: {controlPlane: {pods: {affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [%s]}}}}}}}",
+                "spec.controlPlane.pods.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms[0]"),
+        AWAY(
+                "{spec: {controlPlane: {pods: {affinity: {podAntiAffinity: {preferredDuringSchedulingIgnoredDuringExecution: [%s]}}}}}}",
+                "spec.controlPlane.pods.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution[0]"),
+        SPREAD(
+                "{spec: {dataStore: {etcd: {pods: {topologySpreadConstraints: [%s]}}}}}",
+                "spec.dataStore.etcd.pods.topologySpreadConstraints"),
+        IMAGES("{spec: {controlPlane: {registrySettings: %s}}}", "spec.controlPlane.registrySettings"),
+        KUBELET("{spec: {kubernetes: {kubelet: {configuration: %s}}}}", "spec.kubernetes.kubelet.configuration"),
+        AGENT("{spec: {addons: {konnectivity: {enabled: true, agent: %s}}}}", "spec.addons.konnectivity.agent"),
         NET("{spec: {networkProfile: %s}}", "spec.networkProfile"),
         ETCD("{spec: {dataStore: {etcd: %s}}}", "spec.dataStore.etcd"),
         PKI("{spec: {pki: %s}}", "spec.pki"),
@@ -74,7 +92,7 @@ class SpecTableTest {
             List<String> expected = new ArrayList<>();
             for (String problem : sides.length < 2 ? new String[0] : sides[1].split(", ")) {
                 String[] words = problem.split(" ", 2);
-                expected.add(words[0] + " " + group.path + words[1]);
+                expected.add(words[0] + " " + group.path + (words.length < 2 ? "" : words[1]));
             }
             return new Row(group, sides[0].substring(sides[0].indexOf(' ') + 1), expected);
         }
@@ -86,6 +104,9 @@ class SpecTableTest {
                         tree,
                         load(group.around.formatted(
                                 "{issuer: {url: 'https://issuer.example.com', audiences: [hcp]}}")));
+            }
+            if (group == Group.CONTAINER) {
+                tree = merged(tree, load(group.around.formatted("{name: extra, image: 'example.com/extra:1'}")));
             }
             if (group == Group.AUDIT) {
                 tree = merged(tree, load(group.around.formatted("{level: Metadata}")));

@@ -3,6 +3,7 @@ package io.hcp.core.internal.worker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.TolerationOperator;
 import io.hcp.core.fixture.Goldens;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.TenantObject;
@@ -89,6 +90,31 @@ class AddonsTest {
                 AddonsTest.class,
                 "agents-revision-" + revision,
                 agents(of(tenant, "https://192.0.2.8:6443", revision)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void workloads_agentWithSettings_hasThemInPlaceOfTheDefaults(int revision) {
+        TenantControlPlane tuned =
+                TUNNEL.withAddons(a -> a.konnectivityAgent(agent -> agent.putExtraArg("sync-interval", "2s")
+                        .putExtraArg("vmodule", "$(HOST_IP)")
+                        .resources(r -> r.limits(most -> most.memory("24Mi")))
+                        .addToleration(t -> t.key("edge").operator(TolerationOperator.EXISTS))));
+
+        assertThat(agents(of(tuned, "https://192.0.2.8:6443", revision)).replaceAll("\\s+", ""))
+                .containsOnlyOnce("--sync-interval=")
+                .contains("--sync-interval-cap=5s", "\"--sync-interval=2s\",\"--vmodule=$$(HOST_IP)\"]")
+                .contains("{\"requests\":{\"cpu\":\"20m\",\"memory\":\"24Mi\"},\"limits\":{\"memory\":\"24Mi\"}}")
+                .contains("\"tolerations\":[{\"key\":\"edge\",\"operator\":\"Exists\"}]");
+    }
+
+    @Test
+    void isTold_settingsOfAgentsAddedOrRemoved_isFalse() {
+        Addons tuned = of(TUNNEL.withAddons(a -> a.konnectivityAgent(agent -> agent.putExtraArg("v", "3"))));
+
+        assertThat(tuned.isTold(Optional.of(of(TUNNEL).told()))).isFalse();
+        assertThat(of(TUNNEL).isTold(Optional.of(tuned.told()))).isFalse();
+        assertThat(of(TUNNEL).told()).doesNotContain("+");
     }
 
     /** Service "kubernetes" works on a node only once kube-proxy, or what takes its place, does. */

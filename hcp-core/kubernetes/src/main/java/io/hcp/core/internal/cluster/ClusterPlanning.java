@@ -36,7 +36,9 @@ record ClusterPlanning(TenantCache cache, UnderCluster cluster, Time time) {
         TenantManifests manifests = new TenantManifests(cache, cluster, time);
         if (isChange) {
             new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
-            new ProvidedSecrets(cluster, time).requireForPlugin(wanted);
+            new ContainerSecrets(cluster).require(wanted.controlPlane());
+        } else {
+            new ContainerSecrets(cluster).requireAgain(wanted.controlPlane(), cache.names());
         }
         manifests.requireAdded(wanted, found);
         manifests.check(wanted);

@@ -203,7 +203,7 @@ final class ClusterTenant implements BuiltInTenant {
                 .resolve(
                         new Snapshots(cache, cluster, time, random).wanted(restoration, all),
                         Optional.of(restoration.head().tenant()));
-        new ProvidedSecrets(cluster, time).requireForPlugin(wanted);
+        new ContainerSecrets(cluster).require(wanted.controlPlane());
         StorePart.requireFits(
                 cache.stores(), wanted, restoration, all.own().isEmpty(), cluster.serverTime(time.instant()));
         Found running = all.own().isEmpty() ? all : observation.withWorkloadsOfPods(all);

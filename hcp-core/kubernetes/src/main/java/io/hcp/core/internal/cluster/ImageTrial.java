@@ -163,8 +163,7 @@ final class ImageTrial {
     }
 
     private static Set<String> images(PodTemplateSpec template) {
-        return Stream.concat(
-                        template.getSpec().getInitContainers().stream(), template.getSpec().getContainers().stream())
+        return ImageTrialObject.programs(template.getSpec())
                 .map(Container::getImage)
                 .collect(Collectors.toCollection(TreeSet::new));
     }

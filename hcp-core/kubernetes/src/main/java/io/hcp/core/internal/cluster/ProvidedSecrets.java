@@ -2,9 +2,6 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.error.Problem;
-import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.ProvidedAuthorities;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -26,7 +23,6 @@ import java.util.function.UnaryOperator;
 
 /** Authorities and certificates that the user brings, as Secrets in the tenants' namespace. */
 record ProvidedSecrets(UnderCluster cluster, Time time) implements StoreAccess.Secrets {
-    private static final String KMS_TYPE = "hcp.io/kms";
 
     /** Throws if one that the description names is not there, or cannot be used. */
     void require(TenantControlPlane tenant) {
@@ -88,25 +84,6 @@ record ProvidedSecrets(UnderCluster cluster, Time time) implements StoreAccess.S
                         ErrorKind.IO,
                         "Secret %s in %s has no %s".formatted(name, cluster.name(), entry),
                         "add it, or name another Secret"));
-    }
-
-    /** Any image can be the KMS plugin, so that it gets only a Secret that is meant for one. */
-    void requireForPlugin(TenantControlPlane tenant) {
-        tenant.controlPlane().kmsPlugin().flatMap(KmsPlugin::secretName).ifPresent(this::requireKmsType);
-    }
-
-    private void requireKmsType(String name) {
-        if (cluster.objects()
-                .get(Kind.SECRET, name)
-                .flatMap(secret -> secret.text("type"))
-                .filter(KMS_TYPE::equals)
-                .isEmpty()) {
-            throw new InvalidSpecException(Problem.of(
-                    "SecretNotForPlugin",
-                    "spec.controlPlane.kmsPlugin.secretName",
-                    name,
-                    "create a Secret of type " + KMS_TYPE + " in " + cluster.name() + ", and name that"));
-        }
     }
 
     /** PEM files may have comments in any encoding. */

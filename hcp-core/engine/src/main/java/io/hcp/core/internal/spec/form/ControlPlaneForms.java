@@ -134,19 +134,25 @@ final class ControlPlaneForms {
                     Field.many(
                             "additionalContainers",
                             "Containers of your own in each pod; not on the local backend.",
-                            CollectionCodecs.list(ContainerForms.CONTAINER).asOneField(),
+                            CollectionCodecs.list(ContainerForms.CONTAINER)
+                                    .limited(all -> all.maxItems(PodRefusals.MAX_ADDITIONS))
+                                    .asOneField(),
                             ControlPlaneProfile::additionalContainers,
                             (b, all) -> b.additionalContainers(all)),
                     Field.many(
                             "additionalInitContainers",
                             "Containers of your own that start before the programs; not on the local backend.",
-                            CollectionCodecs.list(ContainerForms.CONTAINER).asOneField(),
+                            CollectionCodecs.list(ContainerForms.CONTAINER)
+                                    .limited(all -> all.maxItems(PodRefusals.MAX_ADDITIONS))
+                                    .asOneField(),
                             ControlPlaneProfile::additionalInitContainers,
                             (b, all) -> b.additionalInitContainers(all)),
                     Field.many(
                             "additionalVolumes",
                             "Volumes of your own in each pod; not on the local backend.",
-                            CollectionCodecs.list(VolumeForms.VOLUME).asOneField(),
+                            CollectionCodecs.list(VolumeForms.VOLUME)
+                                    .limited(all -> all.maxItems(PodRefusals.MAX_ADDITIONS))
+                                    .asOneField(),
                             ControlPlaneProfile::additionalVolumes,
                             (b, all) -> b.additionalVolumes(all)),
                     Field.map(

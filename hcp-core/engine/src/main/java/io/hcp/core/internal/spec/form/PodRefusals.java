@@ -7,6 +7,9 @@ public final class PodRefusals {
     /** The reason against privileges. */
     public static final String RESTRICTED = "the pods of a control plane meet the Pod Security Standard restricted";
 
+    /** How many containers or volumes a list may have. */
+    public static final int MAX_ADDITIONS = 32;
+
     static final String OPTIONAL_SECRET = "the Secret has to exist, so that its type can be checked";
 
     private static final String NODE = "it reaches into the node, which runs other tenants, and " + RESTRICTED;

@@ -72,6 +72,11 @@ public final class Schema {
         return new Schema(changed);
     }
 
+    /** {@return a copy without rules in CEL, for values in lists: API servers multiply their estimated cost, and may refuse the schema} */
+    Schema withoutRules() {
+        return without(RULES);
+    }
+
     /** {@return one of a few names} */
     public static Schema oneOf(List<String> names) {
         return of("string").with("enum", names);

@@ -93,7 +93,7 @@ final class VolumeForms {
                     Field.optional(
                             "sizeLimit",
                             "How much it may hold; default any amount.",
-                            Codecs.QUANTITY,
+                            Codecs.QUANTITY.limited(Schema::withoutRules),
                             EmptyDirectory::sizeLimit,
                             (b, value) -> b.sizeLimit(value))));
 

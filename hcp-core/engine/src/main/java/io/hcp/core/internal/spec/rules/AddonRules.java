@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.rules;
 
+import io.hcp.api.model.KonnectivityAgentProfile;
 import io.hcp.api.model.ManifestSource;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.form.Problems;
@@ -14,7 +15,12 @@ import java.util.TreeSet;
 public final class AddonRules {
     /** The rules. */
     public static final List<Rule> ALL = List.of(
-            AddonRules::undecided, AddonRules::address, AddonRules::hostname, AddonRules::names, AddonRules::manifests);
+            AddonRules::undecided,
+            AddonRules::address,
+            AddonRules::hostname,
+            AddonRules::names,
+            AddonRules::manifests,
+            AddonRules::agent);
 
     private static final String PATH = "spec.addons.";
 
@@ -62,6 +68,14 @@ public final class AddonRules {
                     true,
                     "name an address in networkProfile.dnsServiceIPs, or use a larger range for Services");
         }
+    }
+
+    private static void agent(TenantControlPlane tenant, Problems problems) {
+        String path = PATH + "konnectivity.agent";
+        KonnectivityAgentProfile agent = tenant.addons().konnectivityAgent();
+        ResourceRules.resources(path, agent.resources(), problems);
+        Items.each(
+                path + ".tolerations", agent.tolerations(), (place, one) -> PodRules.toleration(place, one, problems));
     }
 
     private static void manifests(TenantControlPlane tenant, Problems problems) {

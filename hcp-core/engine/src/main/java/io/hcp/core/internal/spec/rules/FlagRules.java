@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 /** Rules of the flags that users add to the programs' own. */
 public final class FlagRules {
     /** The rules. */
-    public static final List<Rule> ALL = List.of(FlagRules::extraArgs);
+    public static final List<Rule> ALL = List.of(FlagRules::extraArgs, FlagRules::sidecars);
 
     /** No underscores: the programs take them for hyphens, and so they would get around the names below. */
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*+(?:-[a-z0-9]++)*+");
@@ -41,23 +41,59 @@ public final class FlagRules {
                 .check(tenant.dataStore().etcd().extraArgs(), problems);
     }
 
+    private static void sidecars(TenantControlPlane tenant, Problems problems) {
+        ControlPlaneProfile profile = tenant.controlPlane();
+        sidecar("spec.controlPlane.kine", SidecarFlags.KINE, profile.kine().extraArgs(), problems);
+        sidecar(
+                "spec.controlPlane.konnectivityServer",
+                SidecarFlags.SERVER,
+                profile.konnectivityServer().extraArgs(),
+                problems);
+        sidecar(
+                "spec.addons.konnectivity.agent",
+                SidecarFlags.AGENT,
+                tenant.addons().konnectivityAgent().extraArgs(),
+                problems);
+    }
+
+    private static void sidecar(String path, SidecarFlags known, Map<String, String> flags, Problems problems) {
+        new TreeMap<>(flags).forEach((name, value) -> {
+            String place = path + ".extraArgs[" + name + "]";
+            if (isName(place, name, problems) && isText(place, value, problems)) {
+                known.check(place, name, value, problems);
+            }
+        });
+    }
+
+    private static boolean isName(String place, String name, Problems problems) {
+        boolean valid = name.length() <= MAX_NAME_LENGTH && NAME.matcher(name).matches();
+        if (!valid) {
+            problems.add(
+                    "FlagNameInvalid",
+                    place,
+                    name,
+                    "write the name as the program's help has it, without leading dashes and value");
+        }
+        return valid;
+    }
+
+    private static boolean isText(String place, String value, Problems problems) {
+        boolean text = !FORBIDDEN.matcher(value).find();
+        if (!text) {
+            problems.add("FlagValueInvalid", place, value, "use one line of text without zero characters");
+        }
+        return text;
+    }
+
     /** The flags of one program. */
     private record Flags(String path, Component component, KubernetesVersion version) {
         void check(Map<String, String> flags, Problems problems) {
             new TreeMap<>(flags).forEach((name, value) -> {
                 String place = path + ".extraArgs[" + name + "]";
-                if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
-                    problems.add(
-                            "FlagNameInvalid",
-                            place,
-                            name,
-                            "write the name as the program's help has it, without leading dashes and value");
+                if (!isName(place, name, problems)) {
                     return;
                 }
-                boolean text = !FORBIDDEN.matcher(value).find();
-                if (!text) {
-                    problems.add("FlagValueInvalid", place, value, "use one line of text without zero characters");
-                }
+                boolean text = isText(place, value, problems);
                 Optional<String> managed = ManagedFlags.remedy(component, name);
                 if (managed.isPresent()) {
                     problems.add("FlagManaged", place, name, managed.get());

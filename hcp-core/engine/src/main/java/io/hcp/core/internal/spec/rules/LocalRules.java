@@ -27,6 +27,7 @@ public final class LocalRules {
     private static final String NO_SERVICE = "leave it out: local control planes are processes and need no Service";
     private static final Pattern POD_FIELDS = Pattern.compile(
             "^spec\\.(controlPlane\\.(pods|kmsPlugin|registrySettings\\.imagePull|startupTimeout)"
+                    + "|controlPlane\\.(additional|deployment|\\w+\\.volumeMounts)"
                     + "|(controlPlane\\.\\w+|dataStore\\.etcd)\\.resources\\."
                     + "|dataStore\\.etcd\\.(storage|pods)\\."
                     + "|addons\\.manifests"

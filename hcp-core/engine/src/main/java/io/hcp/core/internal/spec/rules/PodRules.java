@@ -10,25 +10,13 @@ import io.hcp.core.internal.spec.form.Problems;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
 
-/** Rules of where pods run, what is written on them and on the Service, and where images come from. */
+/** Rules of where pods run, what is written on them, on the Deployment and on the Service, and the objects that they name. */
 public final class PodRules {
     /** The rules. */
-    public static final List<Rule> ALL =
-            List.of(PodRules::pods, PodRules::service, PodRules::registry, PodRules::storageClass);
-
-    /** A host with an optional port, and a path: as images are named. */
-    private static final Pattern REGISTRY = Pattern.compile(
-            "[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?(?::[0-9]{1,5})?(?:/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*");
-
-    /** The images that tenants have, in any version: the digest of another one would protect nothing. */
-    private static final Pattern IMAGE =
-            Pattern.compile("(?:(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler"
-                    + "|kube-proxy|rancher/kine|kas-network-proxy/proxy-(?:server|agent)|coredns/coredns|metrics-server/metrics-server"
-                    + "):v|library/haproxy:)[0-9][-A-Za-z0-9_.]{0,126}");
-
-    private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
+    public static final List<Rule> ALL = List.of(
+            PodRules::pods, PodRules::service, PodRules::deployment, PodRules::pullSecrets, PodRules::storageClass);
 
     private static final String OBJECT_NAME = "use the name of an object: lower-case letters, digits, hyphens and dots";
 
@@ -48,6 +36,7 @@ public final class PodRules {
         for (int i = 0; i < pods.tolerations().size(); i++) {
             toleration(path + ".tolerations[" + i + "]", pods.tolerations().get(i), problems);
         }
+        PlacementRules.check(path, pods, problems);
     }
 
     private static void service(TenantControlPlane tenant, Problems problems) {
@@ -58,7 +47,22 @@ public final class PodRules {
                 problems);
     }
 
-    private static void labels(String path, Map<String, String> labels, boolean ours, Problems problems) {
+    private static void deployment(TenantControlPlane tenant, Problems problems) {
+        String path = "spec.controlPlane.deployment";
+        Map<String, String> annotations = tenant.controlPlane().deploymentAnnotations();
+        labels(path + "Labels", tenant.controlPlane().deploymentLabels(), true, problems);
+        annotations(path + "Annotations", annotations, problems);
+        new TreeSet<>(annotations.keySet())
+                .stream()
+                        .filter(key -> key.startsWith("deployment.kubernetes.io/"))
+                        .forEach(key -> problems.add(
+                                "KeyReserved",
+                                path + "Annotations[" + key + "]",
+                                key,
+                                "use another key: Kubernetes sets this one"));
+    }
+
+    static void labels(String path, Map<String, String> labels, boolean ours, Problems problems) {
         new TreeMap<>(labels).forEach((key, value) -> {
             key(path, key, ours, problems);
             if (!Names.isLabelValue(value)) {
@@ -76,7 +80,7 @@ public final class PodRules {
     }
 
     /** What selects the pods, and what the engine itself writes, cannot be the user's. */
-    private static void key(String path, String key, boolean ours, Problems problems) {
+    static void key(String path, String key, boolean ours, Problems problems) {
         if (!Names.isQualified(key)) {
             problems.add(
                     "KeyInvalid", path + "[" + key + "]", key, "write a key of labels, for example example.com/team");
@@ -93,7 +97,7 @@ public final class PodRules {
                 || key.equals("controller-revision-hash");
     }
 
-    private static void toleration(String path, Toleration toleration, Problems problems) {
+    static void toleration(String path, Toleration toleration, Problems problems) {
         boolean exists =
                 toleration.operator().filter(TolerationOperator.EXISTS::equals).isPresent();
         toleration
@@ -122,25 +126,9 @@ public final class PodRules {
                         "use whole seconds with the effect NoExecute, or leave it out"));
     }
 
-    private static void registry(TenantControlPlane tenant, Problems problems) {
+    private static void pullSecrets(TenantControlPlane tenant, Problems problems) {
         String path = "spec.controlPlane.registrySettings.";
         RegistrySettings settings = tenant.controlPlane().registrySettings();
-        settings.registry()
-                .filter(registry -> !REGISTRY.matcher(registry).matches())
-                .ifPresent(registry -> problems.add(
-                        "RegistryInvalid",
-                        path + "registry",
-                        registry,
-                        "write a host, with port and path if needed, for example registry.example.com:5000/mirror"));
-        settings.imageDigests().forEach((image, digest) -> {
-            if (!IMAGE.matcher(image).matches() || !DIGEST.matcher(digest).matches()) {
-                problems.add(
-                        "ImageDigestInvalid",
-                        path + "imageDigests[" + image + "]",
-                        digest,
-                        "write an image of the tenant without its registry, and sha256: with 64 digits, for example kube-apiserver:v1.36.3: sha256:5891b5b5...");
-            }
-        });
         for (int i = 0; i < settings.imagePullSecrets().size(); i++) {
             name(
                     path + "imagePullSecrets[" + i + "]",
@@ -157,7 +145,7 @@ public final class PodRules {
                 .ifPresent(name -> name("spec.dataStore.etcd.storage.storageClassName", name, problems));
     }
 
-    private static void name(String path, String name, Problems problems) {
+    static void name(String path, String name, Problems problems) {
         if (!Names.isSubdomain(name)) {
             problems.add("ObjectNameInvalid", path, name, OBJECT_NAME);
         }

@@ -59,7 +59,8 @@ final class FabricPods implements Pods {
     private static final Duration METRICS_LIMIT = Duration.ofSeconds(10);
 
     private static final String DEFAULT_ACCOUNT = "/api/v1/namespaces/default/serviceaccounts/default";
-    private static final Pattern VERSION = Pattern.compile("\"gitVersion\": *\"v([^\"]*)\"");
+    /** Without what the builds of vendors add, such as {@code +fips}. */
+    private static final Pattern VERSION = Pattern.compile("\"gitVersion\": *\"v([^\"+-]*)");
 
     private final KubernetesClient client;
     private final String namespace;

@@ -3,6 +3,8 @@ package io.hcp.core.internal.cluster.render;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
@@ -12,17 +14,20 @@ import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.ControlPlaneProfile;
+import io.hcp.api.model.Mount;
 import io.hcp.api.model.ResourceProfile;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.ComponentBlueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.form.Fingerprints;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -54,6 +59,8 @@ public record ControlPlaneObjects(
     /** Enough to see what was before; the description tells what is to be. */
     private static final int REVISIONS = 2;
 
+    private static final String ADDITIONS_ANNOTATION = "hcp.io/additions";
+
     private static final int LEAST_PROGRESS_SECONDS = 600;
     private static final int PROGRESS_MARGIN_SECONDS = 120;
 
@@ -64,7 +71,7 @@ public record ControlPlaneObjects(
      */
     public Deployment deployment() {
         return new DeploymentBuilder()
-                .withMetadata(frame.owned(frame.names().controlPlane(), ObjectMetadata.CONTROL_PLANE))
+                .withMetadata(deploymentMetadata())
                 .withNewSpec()
                 .withPaused(false) // said, so that another value is seen and undone
                 .withReplicas(profile.replicas().orElse(1))
@@ -79,7 +86,7 @@ public record ControlPlaneObjects(
                 .endRollingUpdate()
                 .endStrategy()
                 .withNewTemplate()
-                .withMetadata(pods().metadata(digest()))
+                .withMetadata(podMetadata())
                 .withSpec(podSpec())
                 .endTemplate()
                 .endSpec()
@@ -126,6 +133,20 @@ public record ControlPlaneObjects(
                 .toList();
     }
 
+    private ObjectMeta deploymentMetadata() {
+        return new ObjectMetaBuilder(frame.owned(frame.names().controlPlane(), ObjectMetadata.CONTROL_PLANE))
+                .withLabels(frame.labels(ObjectMetadata.CONTROL_PLANE, profile.deploymentLabels()))
+                .withAnnotations(new TreeMap<>(profile.deploymentAnnotations()))
+                .build();
+    }
+
+    private ObjectMeta podMetadata() {
+        ObjectMetaBuilder metadata = new ObjectMetaBuilder(pods().metadata(digest()));
+        Fingerprints.ofAdditions(profile)
+                .ifPresent(fingerprint -> metadata.addToAnnotations(ADDITIONS_ANNOTATION, fingerprint));
+        return metadata.build();
+    }
+
     private Pods pods() {
         return new Pods(frame, ObjectMetadata.CONTROL_PLANE, profile.pods(), blueprint.revision());
     }
@@ -148,11 +169,13 @@ public record ControlPlaneObjects(
             volumes.add(Volumes.certificate(certificates.get(i), i));
         }
         kms().flatMap(KmsContainer::volume).ifPresent(volumes::add);
+        profile.additionalVolumes().stream().map(Additions::volume).forEach(volumes::add);
         return pods().spec(profile.registrySettings())
                 .withTerminationGracePeriodSeconds(Probes.ENDING_SECONDS)
                 .withTolerations(pods().tolerationsLeaving(LEAVING))
                 .withTopologySpreadConstraints(pods().spreadOfReplicas())
-                .withInitContainers(programs().stream()
+                .withInitContainers(Additions.containers(profile.additionalInitContainers()))
+                .addAllToInitContainers(programs().stream()
                         .filter(program -> SIDECARS.contains(program.component()))
                         .map(program -> new ContainerBuilder(container(program))
                                 .withRestartPolicy("Always")
@@ -164,6 +187,7 @@ public record ControlPlaneObjects(
                         .filter(program -> !SIDECARS.contains(program.component()))
                         .map(this::container)
                         .toList())
+                .addAllToContainers(Additions.containers(profile.additionalContainers()))
                 .withVolumes(volumes)
                 .build();
     }
@@ -191,6 +215,7 @@ public record ControlPlaneObjects(
         kms().filter(any -> program == Component.KUBE_APISERVER)
                 .flatMap(KmsContainer::mount)
                 .ifPresent(container::addToVolumeMounts);
+        container.addAllToVolumeMounts(Additions.mounts(mounts(program)));
         return containers.withPort(
                 container,
                 switch (program) {
@@ -201,6 +226,15 @@ public record ControlPlaneObjects(
                     default -> "https";
                 },
                 PodTopology.PORTS.of(program).get(0));
+    }
+
+    private List<Mount> mounts(Component program) {
+        return switch (program) {
+            case KUBE_APISERVER -> profile.apiServer().volumeMounts();
+            case KUBE_CONTROLLER_MANAGER -> profile.controllerManager().volumeMounts();
+            case KUBE_SCHEDULER -> profile.scheduler().volumeMounts();
+            case ETCD, KINE, KONNECTIVITY_SERVER -> List.of();
+        };
     }
 
     private ResourceProfile resources(Component program) {

@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.ResourceRequirementsBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.hcp.api.model.Component;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,19 @@ public record ImageTrialObject(ObjectMetadata frame) {
                 .build();
     }
 
+    /**
+     * Finds the containers whose images can be tried. Additional ones are not: their commands may do anything.
+     *
+     * @param pods what is to run
+     * @return init containers first
+     */
+    public static Stream<Container> programs(PodSpec pods) {
+        return Stream.concat(pods.getInitContainers().stream(), pods.getContainers().stream())
+                .filter(container -> container.getName().equals(KmsContainer.NAME)
+                        || Stream.of(Component.values())
+                                .anyMatch(program -> program.binaryName().equals(container.getName())));
+    }
+
     private static PodSpec spec(PodSpec pods, Set<String> images, Optional<String> node, Size size) {
         return new PodSpecBuilder()
                 .withServiceAccountName(pods.getServiceAccountName())
@@ -103,10 +117,18 @@ public record ImageTrialObject(ObjectMetadata frame) {
                 .withRuntimeClassName(pods.getRuntimeClassName())
                 .withNodeSelector(pods.getNodeSelector())
                 .withTolerations(pods.getTolerations())
-                .withAffinity(node.map(ImageTrialObject::on).orElse(null))
+                .withAffinity(
+                        node.map(ImageTrialObject::on).or(() -> nodesOf(pods)).orElse(null))
                 .withTerminationGracePeriodSeconds(1L)
                 .withContainers(containers(pods, images, size))
                 .build();
+    }
+
+    /** Without the affinity to other pods, which is meant for those that serve. */
+    private static Optional<Affinity> nodesOf(PodSpec pods) {
+        return Optional.ofNullable(pods.getAffinity())
+                .map(Affinity::getNodeAffinity)
+                .map(nodes -> new AffinityBuilder().withNodeAffinity(nodes).build());
     }
 
     /** As the pods of a DaemonSet are bound to their nodes: the scheduler sees to it that there is room. */
@@ -128,7 +150,7 @@ public record ImageTrialObject(ObjectMetadata frame) {
 
     private static List<Container> containers(PodSpec pods, Set<String> images, Size size) {
         List<Container> containers = new ArrayList<>();
-        Stream.concat(pods.getInitContainers().stream(), pods.getContainers().stream())
+        programs(pods)
                 .filter(container -> images.contains(container.getImage()))
                 .filter(container ->
                         containers.stream().noneMatch(one -> one.getImage().equals(container.getImage())))

@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param plugin its description
  */
 record KmsContainer(KmsPlugin plugin) {
+    static final String NAME = "kms-plugin";
+
     private static final String VOLUME = "kms-socket";
 
     /** The containers of a pod share it without a volume, which would keep nodes from being drained. */
@@ -29,7 +31,7 @@ record KmsContainer(KmsPlugin plugin) {
     /** It starts before the API server, and ends after it. */
     Container container() {
         ContainerBuilder container = new ContainerBuilder()
-                .withName("kms-plugin")
+                .withName(NAME)
                 .withImage(plugin.image())
                 .withArgs(plugin.args().stream()
                         .map(argument -> argument.replace("$", "$$"))

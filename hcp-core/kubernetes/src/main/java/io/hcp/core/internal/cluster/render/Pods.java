@@ -19,6 +19,7 @@ import io.hcp.api.model.RegistrySettings;
 import io.hcp.api.model.TaintEffect;
 import io.hcp.api.model.TolerationOperator;
 import io.hcp.api.model.UserIds;
+import io.hcp.core.internal.spec.form.Fingerprints;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,8 @@ record Pods(ObjectMetadata frame, String component, PodProfile profile, int revi
 
     private static final Map<String, String> NO_SIDECAR_ANNOTATIONS = Map.of("linkerd.io/inject", "disabled");
 
+    private static final String PLACEMENT_ANNOTATION = "hcp.io/placement";
+
     private static final String HOST = "kubernetes.io/hostname";
     private static final String ZONE = "topology.kubernetes.io/zone";
     private static final String REVISION = "pod-template-hash";
@@ -62,11 +65,12 @@ record Pods(ObjectMetadata frame, String component, PodProfile profile, int revi
      * @param digest what they are drawn up from
      */
     ObjectMeta metadata(String digest) {
+        Map<String, String> ours = new TreeMap<>(Map.of(ObjectMetadata.DIGEST_ANNOTATION, digest));
+        Fingerprints.ofPlacement(profile).ifPresent(fingerprint -> ours.put(PLACEMENT_ANNOTATION, fingerprint));
         return new ObjectMetaBuilder()
                 .withLabels(frame.labels(component, unlessDescribed(NO_SIDECAR_LABELS, profile.labels())))
-                .withAnnotations(ObjectMetadata.with(
-                        Map.of(ObjectMetadata.DIGEST_ANNOTATION, digest),
-                        unlessDescribed(NO_SIDECAR_ANNOTATIONS, profile.annotations())))
+                .withAnnotations(
+                        ObjectMetadata.with(ours, unlessDescribed(NO_SIDECAR_ANNOTATIONS, profile.annotations())))
                 .build();
     }
 
@@ -90,6 +94,7 @@ record Pods(ObjectMetadata frame, String component, PodProfile profile, int revi
                 .withDnsConfig(impatient())
                 .withSecurityContext(security())
                 .withNodeSelector(nodeSelector())
+                .withAffinity(Placement.affinity(profile.affinity()).orElse(null))
                 .withPriorityClassName(profile.priorityClassName().orElse(null))
                 .withRuntimeClassName(profile.runtimeClassName().orElse(null))
                 .withImagePullSecrets(registry.imagePullSecrets().stream()
@@ -172,7 +177,7 @@ record Pods(ObjectMetadata frame, String component, PodProfile profile, int revi
      * count, or nothing could replace what was there.
      */
     List<TopologySpreadConstraint> spreadOfReplicas() {
-        return List.of(
+        return withDescribed(
                 spread(HOST, "DoNotSchedule")
                         .withNodeTaintsPolicy("Honor")
                         .withMatchLabelKeys(REVISION)
@@ -186,9 +191,13 @@ record Pods(ObjectMetadata frame, String component, PodProfile profile, int revi
      * than members may be used, for example by a node selector, the others wait, too.
      */
     List<TopologySpreadConstraint> spreadOfMembers(int members) {
-        return List.of(
+        return withDescribed(
                 spread(HOST, "DoNotSchedule").withMinDomains(members).build(),
                 spread(ZONE, "ScheduleAnyway").build());
+    }
+
+    private List<TopologySpreadConstraint> withDescribed(TopologySpreadConstraint... defaults) {
+        return Placement.spread(List.of(defaults), profile.topologySpreadConstraints());
     }
 
     private TopologySpreadConstraintBuilder spread(String over, String otherwise) {

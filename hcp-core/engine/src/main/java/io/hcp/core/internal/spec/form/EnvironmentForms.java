@@ -1,0 +1,119 @@
+package io.hcp.core.internal.spec.form;
+
+import io.hcp.api.model.EnvironmentSource;
+import io.hcp.api.model.EnvironmentVariable;
+import io.hcp.api.model.KeyReference;
+import java.util.List;
+
+/** The fields of the environment of additional containers, named as in Kubernetes. */
+final class EnvironmentForms {
+    static final ObjectForm<KeyReference, KeyReference.Builder> KEY = new ObjectForm<>(
+            KeyReference::builder,
+            KeyReference.Builder::build,
+            List.of(
+                    Field.required(
+                            "name",
+                            "The name of the object.",
+                            Codecs.text(Schema.subdomain()),
+                            KeyReference::name,
+                            (b, value) -> b.name(value)),
+                    Field.required(
+                            "key",
+                            "The key of the entry.",
+                            Codecs.TEXT,
+                            KeyReference::key,
+                            (b, value) -> b.key(value))));
+
+    static final ObjectForm<EnvironmentVariable, EnvironmentVariable.Builder> VARIABLE = new ObjectForm<>(
+                    EnvironmentVariable::builder,
+                    EnvironmentVariable.Builder::build,
+                    List.of(
+                            Field.required(
+                                    "name",
+                                    "Its name.",
+                                    Codecs.TEXT,
+                                    EnvironmentVariable::name,
+                                    (b, value) -> b.name(value)),
+                            Field.optional(
+                                    "value",
+                                    "Its value; no secrets.",
+                                    Codecs.TEXT,
+                                    EnvironmentVariable::value,
+                                    (b, value) -> b.value(value)),
+                            Field.nested(
+                                    "valueFrom",
+                                    "Where its value comes from.",
+                                    new ObjectForm<>(
+                                            EnvironmentVariable::builder,
+                                            EnvironmentVariable.Builder::build,
+                                            List.of(
+                                                    Field.nested(
+                                                            "fieldRef",
+                                                            "A field of the pod.",
+                                                            new ObjectForm<>(
+                                                                    EnvironmentVariable::builder,
+                                                                    EnvironmentVariable.Builder::build,
+                                                                    List.of(
+                                                                            Field.optional(
+                                                                                    "fieldPath",
+                                                                                    "A field of the pod, for example metadata.name.",
+                                                                                    Codecs.TEXT,
+                                                                                    EnvironmentVariable::fieldPath,
+                                                                                    (b, value) -> b.fieldPath(value)),
+                                                                            Field.fixed(
+                                                                                    "apiVersion",
+                                                                                    Codecs.TEXT,
+                                                                                    "v1",
+                                                                                    "pods have no other version")))),
+                                                    Field.optional(
+                                                            "configMapKeyRef",
+                                                            "An entry of a ConfigMap.",
+                                                            KEY,
+                                                            EnvironmentVariable::configMapKeyRef,
+                                                            (b, value) -> b.configMapKeyRef(value)),
+                                                    Field.optional(
+                                                            "secretKeyRef",
+                                                            "An entry of a Secret of type hcp.io/containers.",
+                                                            KEY,
+                                                            EnvironmentVariable::secretKeyRef,
+                                                            (b, value) -> b.secretKeyRef(value)))))))
+            .describedAs("An environment variable.");
+
+    static final ObjectForm<EnvironmentSource, EnvironmentSource.Builder> SOURCE = new ObjectForm<>(
+                    EnvironmentSource::builder,
+                    EnvironmentSource.Builder::build,
+                    List.of(
+                            Field.optional(
+                                    "prefix",
+                                    "What is put before each name; default nothing.",
+                                    Codecs.TEXT,
+                                    EnvironmentSource::prefix,
+                                    (b, value) -> b.prefix(value)),
+                            Field.nested(
+                                    "configMapRef",
+                                    "A ConfigMap.",
+                                    new ObjectForm<>(
+                                            EnvironmentSource::builder,
+                                            EnvironmentSource.Builder::build,
+                                            List.of(Field.optional(
+                                                    "name",
+                                                    "The name of a ConfigMap.",
+                                                    Codecs.text(Schema.subdomain()),
+                                                    EnvironmentSource::configMapName,
+                                                    (b, value) -> b.configMapName(value))))),
+                            Field.nested(
+                                    "secretRef",
+                                    "A Secret.",
+                                    new ObjectForm<>(
+                                            EnvironmentSource::builder,
+                                            EnvironmentSource.Builder::build,
+                                            List.of(Field.optional(
+                                                    "name",
+                                                    "The name of a Secret of type hcp.io/containers.",
+                                                    Codecs.text(Schema.subdomain()),
+                                                    EnvironmentSource::secretName,
+                                                    (b, value) -> b.secretName(value)))))))
+            .describedAs("An object whose entries become environment variables.");
+
+    private EnvironmentForms() {}
+}

@@ -1,0 +1,61 @@
+package io.hcp.core.internal.spec.form;
+
+import io.hcp.api.model.ControlPlaneProfile;
+import io.hcp.api.model.KonnectivityAgentProfile;
+import io.hcp.api.model.PodProfile;
+import io.hcp.core.internal.yaml.JsonText;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Short digests of parts of a description, by which a change is noticed that comparing objects would miss: something that is removed
+ * from an item of a list, or items that change places. They are stored in running tenants, so they must not change with the library.
+ */
+public final class Fingerprints {
+    private static final Pattern PLACEMENT = Pattern.compile("affinity|topologySpreadConstraints");
+    private static final Pattern ADDITIONS =
+            Pattern.compile("additional(?:Containers|InitContainers|Volumes)|\\w+\\.volumeMounts");
+    private static final Pattern ALL = Pattern.compile("");
+
+    private Fingerprints() {}
+
+    /** {@return that of affinity and topology spread constraints; empty if there are none} */
+    public static Optional<String> ofPlacement(PodProfile pods) {
+        return of(PodForms.PODS, pods, PLACEMENT);
+    }
+
+    /** {@return that of additional containers, volumes and mounts; empty if there are none} */
+    public static Optional<String> ofAdditions(ControlPlaneProfile profile) {
+        return of(ControlPlaneForms.CONTROL_PLANE, profile, ADDITIONS);
+    }
+
+    /** {@return that of the settings of the tunnel's agents; empty if there are none} */
+    public static Optional<String> ofAgent(KonnectivityAgentProfile agent) {
+        return of(NodeForms.AGENT, agent, ALL);
+    }
+
+    private static <T> Optional<String> of(ObjectForm<T, ?> form, T model, Pattern fields) {
+        SortedMap<String, Object> values = new TreeMap<>();
+        form.visit(form.write(model), "", (path, value) -> {
+            if (!path.isEmpty() && fields.matcher(path).lookingAt()) {
+                values.put(path, value);
+            }
+        });
+        return values.isEmpty() ? Optional.empty() : Optional.of(digest(JsonText.write(values)));
+    }
+
+    private static String digest(String text) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest, 0, 8);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,222 @@
+package io.hcp.core.internal.spec.rules;
+
+import io.hcp.api.model.AdditionalContainer;
+import io.hcp.api.model.Component;
+import io.hcp.api.model.ContainerProbe;
+import io.hcp.api.model.ContainerSecurity;
+import io.hcp.api.model.ControlPlaneProfile;
+import io.hcp.api.model.EnvironmentSource;
+import io.hcp.api.model.EnvironmentVariable;
+import io.hcp.api.model.KeyReference;
+import io.hcp.api.model.ListeningPort;
+import io.hcp.api.model.PortProtocol;
+import io.hcp.core.internal.spec.form.PodRefusals;
+import io.hcp.core.internal.spec.form.Problems;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Rules of additional containers. The types of their Secrets are checked where these can be read. */
+public final class ContainerRules {
+    /** The rules. */
+    public static final List<Rule> ALL =
+            List.of((tenant, problems) -> new ContainerRules(tenant.controlPlane(), problems).check());
+
+    private static final String PATH = "spec.controlPlane.";
+
+    /** The containers that pods have, or get when a feature is switched on, and those of the trial of images. */
+    private static final Pattern RESERVED = Pattern.compile("kms-plugin|try-.*|"
+            + Stream.of(Component.values()).map(Component::binaryName).collect(Collectors.joining("|")));
+
+    /** All containers of a pod share its ports. That of kine's metrics is 2380. */
+    private static final List<Integer> RESERVED_PORTS = List.of(2380, 6443, 8132, 8133, 8134, 10_257, 10_259);
+
+    private static final Set<String> RESERVED_PORT_NAMES =
+            Set.of("https", "controller-mgr", "scheduler", "kine-metrics", "tunnel");
+    private static final Pattern PORT_NAME = Pattern.compile("(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(?:-[a-z0-9]+)*");
+    private static final Pattern VARIABLE = Pattern.compile("[-._a-zA-Z][-.\\w]*");
+    private static final Pattern POD_FIELD =
+            Pattern.compile("metadata\\.(?:name|namespace|uid|(?:labels|annotations)\\['[-\\w./]+'])"
+                    + "|spec\\.(?:nodeName|serviceAccountName)|status\\.(?:hostIP|podIP)s?");
+    private static final List<String> TAKEN = List.of("/proc", "/sys");
+    private static final String PROBE = "ProbeInvalid";
+
+    private final ControlPlaneProfile profile;
+    private final Problems problems;
+    private final Set<String> names = new HashSet<>();
+    private final Set<String> ports = new HashSet<>();
+    private final Set<String> portNames = new HashSet<>();
+
+    private ContainerRules(ControlPlaneProfile profile, Problems problems) {
+        this.profile = profile;
+        this.problems = problems;
+    }
+
+    private void check() {
+        VolumeRules.count(PATH + "additionalContainers", profile.additionalContainers(), problems);
+        VolumeRules.count(PATH + "additionalInitContainers", profile.additionalInitContainers(), problems);
+        Items.each(PATH + "additionalContainers", profile.additionalContainers(), (path, container) -> {
+            container(path, container, true);
+            if (container.sidecar()) {
+                problems.add(
+                        "RestartPolicyInvalid",
+                        path + ".restartPolicy",
+                        "Always",
+                        "leave it out: it is for init containers");
+            }
+        });
+        Items.each(
+                PATH + "additionalInitContainers",
+                profile.additionalInitContainers(),
+                (path, container) -> container(path, container, container.sidecar()));
+    }
+
+    private void container(String path, AdditionalContainer container, boolean keepsRunning) {
+        VolumeRules.name(path, container.name(), RESERVED, names, problems);
+        if (!container.image().matches("\\S+")) {
+            problems.add(
+                    "ImageInvalid", path + ".image", container.image(), "write the name of an image, without blanks");
+        }
+        Set<String> variables = new HashSet<>();
+        Items.each(path + ".env", container.env(), (place, variable) -> variable(place, variable, variables));
+        Items.each(path + ".envFrom", container.envFrom(), this::source);
+        Items.each(path + ".ports", container.ports(), this::port);
+        ResourceRules.resources(path, container.resources(), problems);
+        VolumeRules.mounts(path, container.volumeMounts(), profile, TAKEN, problems);
+        security(path + ".securityContext", container.securityContext());
+        container.startupProbe().ifPresent(probe -> probe(path + ".startupProbe", probe, keepsRunning));
+        container.readinessProbe().ifPresent(probe -> probe(path + ".readinessProbe", probe, keepsRunning));
+        container.livenessProbe().ifPresent(probe -> probe(path + ".livenessProbe", probe, keepsRunning));
+    }
+
+    private void variable(String path, EnvironmentVariable variable, Set<String> seen) {
+        variableName(path + ".name", variable.name());
+        if (!seen.add(variable.name())) {
+            problems.add("Duplicate", path + ".name", variable.name(), "use each name once");
+        }
+        if (Stream.of(variable.value(), variable.fieldPath(), variable.configMapKeyRef(), variable.secretKeyRef())
+                        .filter(Optional::isPresent)
+                        .count()
+                > 1) {
+            problems.add("VariableInvalid", path, variable.name(), "set value, or one source in valueFrom");
+        }
+        variable.fieldPath()
+                .filter(field -> !POD_FIELD.matcher(field).matches())
+                .ifPresent(field -> problems.add(
+                        "VariableInvalid",
+                        path + ".valueFrom.fieldRef.fieldPath",
+                        field,
+                        "use a field of the downward API, for example metadata.name, spec.nodeName or status.podIP"));
+        variable.configMapKeyRef().ifPresent(entry -> entry(path + ".valueFrom.configMapKeyRef", entry));
+        variable.secretKeyRef().ifPresent(entry -> entry(path + ".valueFrom.secretKeyRef", entry));
+    }
+
+    private void variableName(String path, String name) {
+        if (!VARIABLE.matcher(name).matches()) {
+            problems.add(
+                    "VariableInvalid",
+                    path,
+                    name,
+                    "use letters, digits, underscores, hyphens and dots, and no digit first");
+        }
+    }
+
+    private void entry(String path, KeyReference entry) {
+        PodRules.name(path + ".name", entry.name(), problems);
+        VolumeRules.key(path + ".key", entry.key(), problems);
+    }
+
+    private void source(String path, EnvironmentSource source) {
+        if (source.configMapName().isPresent() == source.secretName().isPresent()) {
+            problems.add(
+                    "VariableInvalid", path, source.secretName().orElse(""), "set either configMapRef or secretRef");
+        }
+        source.prefix().ifPresent(prefix -> variableName(path + ".prefix", prefix));
+        source.configMapName().ifPresent(name -> PodRules.name(path + ".configMapRef.name", name, problems));
+        source.secretName().ifPresent(name -> PodRules.name(path + ".secretRef.name", name, problems));
+    }
+
+    private void port(String path, ListeningPort port) {
+        int number = port.containerPort().number();
+        PortProtocol protocol = port.protocol().orElse(PortProtocol.TCP);
+        if (protocol == PortProtocol.TCP && RESERVED_PORTS.contains(number)) {
+            problems.add(
+                    "PortReserved",
+                    path + ".containerPort",
+                    number,
+                    "use another port: the control plane listens at " + RESERVED_PORTS);
+        } else if (!ports.add(number + "/" + protocol)) {
+            problems.add(
+                    "PortUsedTwice",
+                    path + ".containerPort",
+                    number,
+                    "use another port: the containers of a pod share theirs");
+        }
+        port.name().ifPresent(name -> {
+            if (!PORT_NAME.matcher(name).matches()) {
+                problems.add(
+                        "NameInvalid", path + ".name", name, "use at most 15 lower-case letters, digits and hyphens");
+            } else if (RESERVED_PORT_NAMES.contains(name)) {
+                problems.add("NameReserved", path + ".name", name, "use another name: hcp uses this one in the pods");
+            } else if (!portNames.add(name)) {
+                problems.add("Duplicate", path + ".name", name, "use each name once in the pod");
+            }
+        });
+    }
+
+    private void security(String path, ContainerSecurity security) {
+        security.runAsUser().stream()
+                .filter(id -> id < 1 || id > Integer.MAX_VALUE)
+                .forEach(id -> problems.add(
+                        "PrivilegeForbidden",
+                        path + ".runAsUser",
+                        id,
+                        "use 1 to " + Integer.MAX_VALUE + ", not root: " + PodRefusals.RESTRICTED));
+        security.runAsGroup().stream()
+                .filter(id -> id < 0 || id > Integer.MAX_VALUE)
+                .forEach(id ->
+                        problems.add("NumberOutOfRange", path + ".runAsGroup", id, "use 0 to " + Integer.MAX_VALUE));
+        Items.each(path + ".capabilities.add", security.addedCapabilities(), (place, capability) -> {
+            if (!capability.equals("NET_BIND_SERVICE")) {
+                problems.add(
+                        "PrivilegeForbidden",
+                        place,
+                        capability,
+                        "add none but NET_BIND_SERVICE: " + PodRefusals.RESTRICTED);
+            }
+        });
+    }
+
+    private void probe(String path, ContainerProbe probe, boolean keepsRunning) {
+        if (!keepsRunning) {
+            problems.add(
+                    PROBE,
+                    path,
+                    "",
+                    "leave it out, or set restartPolicy Always: init containers that end have no probes");
+        } else if (Stream.of(
+                                probe.httpGet().isPresent(),
+                                probe.tcpPort().isPresent(),
+                                !probe.command().isEmpty())
+                        .filter(set -> set)
+                        .count()
+                != 1) {
+            problems.add(PROBE, path, "", "set one of httpGet, tcpSocket and exec");
+        }
+        atLeast(path + ".initialDelaySeconds", probe.initialDelaySeconds(), 0);
+        atLeast(path + ".periodSeconds", probe.periodSeconds(), 1);
+        atLeast(path + ".timeoutSeconds", probe.timeoutSeconds(), 1);
+        atLeast(path + ".failureThreshold", probe.failureThreshold(), 1);
+    }
+
+    private void atLeast(String path, OptionalInt number, int least) {
+        number.stream()
+                .filter(given -> given < least)
+                .forEach(given -> problems.add(PROBE, path, given, "use " + least + " or more"));
+    }
+}

@@ -1,0 +1,133 @@
+package io.hcp.core.internal.spec.rules;
+
+import io.hcp.api.model.ImageOverride;
+import io.hcp.api.model.RegistrySettings;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.form.Problems;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Rules of where images come from, and what they are called there. */
+public final class ImageRules {
+    /** The rules. */
+    public static final List<Rule> ALL = List.of(ImageRules::registry, ImageRules::overrides, ImageRules::digests);
+
+    private static final String PATH = "spec.controlPlane.registrySettings.";
+
+    /** A host with an optional port, and a path: as images are named. */
+    private static final Pattern REGISTRY = Pattern.compile(
+            "[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?(?::[0-9]{1,5})?(?:/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*");
+
+    /** The images that tenants have, in any version: the digest of another one would protect nothing. */
+    private static final Pattern IMAGE =
+            Pattern.compile("(?:(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler"
+                    + "|kube-proxy|rancher/kine|kas-network-proxy/proxy-(?:server|agent)|coredns/coredns|metrics-server/metrics-server"
+                    + "):v|library/(?:haproxy|busybox):)[0-9][-A-Za-z0-9_.]{0,126}");
+
+    private static final Pattern DIGEST = Pattern.compile("sha256:[0-9a-f]{64}");
+
+    private static final Pattern TAG = Pattern.compile("\\w[-\\w.]{0,127}");
+
+    /** Without a separator it would continue the number of the version. */
+    private static final Pattern SUFFIX = Pattern.compile("[-_][-\\w.]{1,63}");
+
+    private static final List<String> OF_KUBERNETES =
+            List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy");
+
+    /** Their flags, and the upgrades of their data, are written for one version. */
+    private static final List<String> OF_LIBRARY =
+            List.of("etcd", "rancher/kine", "kas-network-proxy/proxy-server", "kas-network-proxy/proxy-agent");
+
+    private static final List<String> OF_ANY_VERSION =
+            List.of("coredns/coredns", "metrics-server/metrics-server", "library/haproxy", "library/busybox");
+
+    private static final List<String> NAMES = Stream.of(OF_KUBERNETES, OF_LIBRARY, OF_ANY_VERSION)
+            .flatMap(List::stream)
+            .toList();
+
+    private ImageRules() {}
+
+    private static void registry(TenantControlPlane tenant, Problems problems) {
+        tenant.controlPlane()
+                .registrySettings()
+                .registry()
+                .filter(registry -> !REGISTRY.matcher(registry).matches())
+                .ifPresent(registry -> problems.add(
+                        "RegistryInvalid",
+                        PATH + "registry",
+                        registry,
+                        "write a host, with port and path if needed, for example registry.example.com:5000/mirror"));
+    }
+
+    private static void overrides(TenantControlPlane tenant, Problems problems) {
+        new TreeMap<>(tenant.controlPlane().registrySettings().images()).forEach((name, image) -> {
+            String path = PATH + "images[" + name + "]";
+            if (!NAMES.contains(name)) {
+                problems.add("ImageUnknown", path, name, "use one of " + String.join(", ", NAMES));
+                return;
+            }
+            image.repository()
+                    .filter(repository -> !repository.contains("/")
+                            || !REGISTRY.matcher(repository).matches())
+                    .ifPresent(repository -> problems.add(
+                            "ImageInvalid",
+                            path + ".repository",
+                            repository,
+                            "write registry and path without tag and digest, for example registry.example.com/k8s/"
+                                    + name));
+            image.tagSuffix()
+                    .filter(suffix ->
+                            !SUFFIX.matcher(suffix).matches() || image.tag().isPresent())
+                    .ifPresent(
+                            suffix -> problems.add(
+                                    "ImageInvalid",
+                                    path + ".tagSuffix",
+                                    suffix,
+                                    image.tag().isPresent()
+                                            ? "leave it out: tag is the whole tag"
+                                            : "begin with a hyphen, then use letters, digits, dots and hyphens, for example -fips"));
+            image.tag().ifPresent(tag -> tag(name, tag, path + ".tag", problems));
+        });
+    }
+
+    private static void tag(String name, String tag, String path, Problems problems) {
+        if (!OF_ANY_VERSION.contains(name)) {
+            String reason = OF_KUBERNETES.contains(name)
+                    ? "the tag follows spec.kubernetes.version, on which upgrades rely"
+                    : "hcp runs the version for which its flags are written";
+            problems.add(
+                    "ImageVersionManaged", path, tag, "leave it out: " + reason + "; tagSuffix can add to the tag");
+        } else if (!TAG.matcher(tag).matches()) {
+            problems.add("ImageInvalid", path, tag, "write a tag, for example v1.12.1; digests belong in imageDigests");
+        }
+    }
+
+    private static void digests(TenantControlPlane tenant, Problems problems) {
+        RegistrySettings settings = tenant.controlPlane().registrySettings();
+        settings.imageDigests().forEach((image, digest) -> {
+            String path = PATH + "imageDigests[" + image + "]";
+            String name = image.split(":", 2)[0];
+            Optional<ImageOverride> other =
+                    Optional.ofNullable(settings.images().get(name));
+            Optional<String> tagged = other.flatMap(ImageOverride::tag).map(tag -> name + ":" + tag);
+            String suffix = other.flatMap(ImageOverride::tagSuffix).orElse("");
+            if (!(tagged.isPresent() || IMAGE.matcher(image).matches())
+                    || !DIGEST.matcher(digest).matches()) {
+                problems.add(
+                        "ImageDigestInvalid",
+                        path,
+                        digest,
+                        "write an image of the tenant without its registry, and sha256: with 64 digits, for example kube-apiserver:v1.36.3: sha256:5891b5b5...");
+            } else if (!tagged.map(image::equals).orElse(image.endsWith(suffix))) {
+                problems.add(
+                        "ImageDigestUnused",
+                        path,
+                        digest,
+                        "write the tag that images[" + name + "] gives it: " + tagged.orElse(image + suffix));
+            }
+        });
+    }
+}

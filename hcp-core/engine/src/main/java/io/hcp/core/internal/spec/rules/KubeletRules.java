@@ -1,0 +1,89 @@
+package io.hcp.core.internal.spec.rules;
+
+import io.hcp.api.model.NodeAddressType;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.form.Codecs;
+import io.hcp.core.internal.spec.form.Problems;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Rules of the configuration of kubelets. A wrong one would only show when a machine fails to join. */
+public final class KubeletRules {
+    /** The rules. */
+    public static final List<Rule> ALL = List.of(KubeletRules::addresses, KubeletRules::configuration);
+
+    private static final String PATH = "spec.kubernetes.kubelet.";
+    private static final String FLAG = "kubelet-preferred-address-types";
+    private static final String FORMAT = "leave it out: hcp writes the format that kubeadm reads";
+    private static final String ACCESS =
+            "leave it out: kubelets have to accept the tenant's API servers, and nobody without rights";
+
+    private static final Map<String, String> MANAGED = Map.of(
+            "apiVersion",
+            FORMAT,
+            "kind",
+            FORMAT,
+            "authentication",
+            ACCESS,
+            "authorization",
+            ACCESS,
+            "cgroupDriver",
+            "use the field " + PATH + "cgroupDriver",
+            "clusterDNS",
+            "use the field spec.networkProfile.dnsServiceIPs",
+            "clusterDomain",
+            "use the field spec.networkProfile.clusterDomain",
+            "rotateCertificates",
+            "leave it out: nodes that do not renew their certificates lose access",
+            "port",
+            "leave it out: the NetworkPolicy lets API servers reach kubelets at port 10250 only",
+            "staticPodURLHeader",
+            "leave it out: headers hold credentials, and everybody with a join token reads this configuration");
+
+    private KubeletRules() {}
+
+    private static void addresses(TenantControlPlane tenant, Problems problems) {
+        List<NodeAddressType> types = tenant.kubernetes().kubelet().preferredAddressTypes();
+        Set<NodeAddressType> seen = new HashSet<>();
+        Items.each(PATH + "preferredAddressTypes", types, (path, type) -> {
+            if (!seen.add(type)) {
+                problems.add("Duplicate", path, type, "write it once");
+            }
+        });
+        // Descriptions that have the flag alone are older than the field, and stay valid.
+        if (!types.isEmpty() && tenant.controlPlane().apiServer().extraArgs().containsKey(FLAG)) {
+            problems.add(
+                    "FlagManaged",
+                    "spec.controlPlane.apiServer.extraArgs[" + FLAG + "]",
+                    FLAG,
+                    "leave it out: the field " + PATH + "preferredAddressTypes sets it");
+        }
+    }
+
+    private static void configuration(TenantControlPlane tenant, Problems problems) {
+        tenant.kubernetes()
+                .kubelet()
+                .configuration()
+                .ifPresent(
+                        configuration -> configuration.fields().forEach((name, value) -> field(name, value, problems)));
+    }
+
+    private static void field(String name, Object value, Problems problems) {
+        String path = PATH + "configuration." + name;
+        String managed = MANAGED.get(name);
+        KubeletFields.Type type = KubeletFields.ALL.get(name);
+        if (managed != null) {
+            problems.add("KubeletFieldManaged", path, name, managed);
+        } else if (type == null) {
+            problems.add(
+                    "UnknownField",
+                    path,
+                    name,
+                    Codecs.didYouMean(name, KubeletFields.ALL.keySet()) + "use a field of KubeletConfiguration");
+        } else if (!type.accepts(value)) {
+            problems.add("WrongType", path, value, "write " + type.description());
+        }
+    }
+}

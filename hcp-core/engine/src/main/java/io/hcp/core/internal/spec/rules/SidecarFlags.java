@@ -1,0 +1,88 @@
+package io.hcp.core.internal.spec.rules;
+
+import io.hcp.core.internal.spec.form.Codecs;
+import io.hcp.core.internal.spec.form.Problems;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The flags of kine and of the tunnel's programs, whose versions do not depend on the tenant's minor. Users can set those that only tune
+ * a program.
+ *
+ * @param program its name for people
+ * @param tunable the types of the flags that users can set, by name; see {@link FlagValues}
+ * @param managed why the others cannot be set, by a pattern of their names
+ */
+record SidecarFlags(String program, Map<String, String> tunable, Map<String, String> managed) {
+    private static final String CONNECTS = "hcp sets where the program listens and connects, and whom it trusts";
+    private static final String SERVERS = "hcp sets how agents find each server";
+
+    static final SidecarFlags KINE = new SidecarFlags(
+            "kine",
+            types(Map.of(
+                    "duration",
+                    "compact-interval compact-timeout datastore-connection-max-idle-time datastore-connection-max-lifetime"
+                            + " datastore-poll-interval slow-sql-threshold slow-sql-warning-threshold watch-progress-notify-interval",
+                    "int64",
+                    "compact-batch-size compact-interval-jitter compact-min-retain poll-batch-size",
+                    "string",
+                    "log-format")),
+            Map.of(
+                    "endpoint|skip-verify|.*-address|.*-file|s3-.*|metrics-.*", CONNECTS,
+                    "datastore-max-.*-connections",
+                            "the tenant's role has a limit of connections, which all replicas share",
+                    "emulated-etcd-version", "API servers choose by it what they ask of kine",
+                    "debug", "it writes the tenant's queries into the log"));
+
+    static final SidecarFlags SERVER = new SidecarFlags(
+            "konnectivity-server",
+            types(Map.of(
+                    "duration", "backend-dial-timeout frontend-keepalive-time graceful-shutdown-timeout keepalive-time",
+                    "int", "kubeconfig-burst v xfr-channel-size",
+                    "float32", "kubeconfig-qps",
+                    "bool", "enable-contention-profiling enable-profiling logtostderr",
+                    "string", "cipher-suites kube-api-content-type proxy-strategies tls-min-version vmodule")),
+            Map.of(
+                    "mode|kubeconfig|authentication-audience|agent-.*|.*uds-.*|.*-(?:port|address|cert|key)", CONNECTS,
+                    "server-id|server-count|.*lease-.*", SERVERS));
+
+    static final SidecarFlags AGENT = new SidecarFlags(
+            "konnectivity-agent",
+            types(Map.of(
+                    "duration", "probe-interval sync-interval sync-interval-cap",
+                    "int", "v xfr-channel-size",
+                    "bool",
+                            "enable-contention-profiling enable-profiling logtostderr sync-forever warn-on-channel-limit",
+                    "string", "kube-api-content-type vmodule")),
+            Map.of(
+                    "kubeconfig|alpn-proto|service-account-token-path|agent-id.*|.*-(?:host|port|address|cert|key)",
+                            CONNECTS,
+                    "count-server-leases|server-count-source|lease-.*", SERVERS,
+                    "keepalive-time", "servers end connections on which pings come too often"));
+
+    private static Map<String, String> types(Map<String, String> namesByType) {
+        Map<String, String> types = new TreeMap<>();
+        namesByType.forEach((type, names) -> Stream.of(names.split(" ")).forEach(name -> types.put(name, type)));
+        return types;
+    }
+
+    /** Checks a flag whose name and value are well-formed. */
+    void check(String path, String name, String value, Problems problems) {
+        String type = tunable.get(name);
+        if (type != null) {
+            FlagValues.remedy(type, value).ifPresent(remedy -> problems.add("FlagValueInvalid", path, value, remedy));
+            return;
+        }
+        managed.entrySet().stream()
+                .filter(flags -> name.matches(flags.getKey()))
+                .findFirst()
+                .ifPresentOrElse(
+                        flags -> problems.add("FlagManaged", path, name, "leave it out: " + flags.getValue()),
+                        () -> problems.add(
+                                "FlagUnknown",
+                                path,
+                                name,
+                                Codecs.didYouMean(name, tunable.keySet()) + "use a flag that tunes " + program));
+    }
+}

@@ -1,0 +1,88 @@
+package io.hcp.core.internal.worker;
+
+import io.hcp.api.model.KonnectivityAgentProfile;
+import io.hcp.api.model.ResourceProfile;
+import io.hcp.api.model.Toleration;
+import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.form.Codec;
+import io.hcp.core.internal.spec.form.Fingerprints;
+import io.hcp.core.internal.spec.form.ModelForms;
+import io.hcp.core.internal.yaml.JsonText;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
+
+/**
+ * Puts what a description says of the tunnel's agents into their DaemonSet.
+ *
+ * @param agent what it says
+ */
+record AgentSettings(KonnectivityAgentProfile agent) {
+    /** As in the templates. */
+    private static final ResourceProfile REQUESTS = ResourceProfile.builder()
+            .requests(amounts -> amounts.cpu("20m").memory("32Mi"))
+            .build();
+
+    /** Tells settings apart in what is noted of a tenant's add-ons; empty if there are none. */
+    String variant() {
+        return Fingerprints.ofAgent(agent).map(fingerprint -> "+" + fingerprint).orElse("");
+    }
+
+    /** Leaves other objects, and the DaemonSet of a description without settings, as they are. */
+    TenantObject applyTo(TenantObject object) {
+        if (!Addon.isWorkload(object) || variant().isEmpty()) {
+            return object;
+        }
+        Map<String, Object> tree = map(new Load(LoadSettings.builder().build()).loadFromString(object.json()));
+        Map<String, Object> pod = child(child(child(tree, "spec"), "template"), "spec");
+        Map<String, Object> container = map(list(pod, "containers").get(0));
+        container.put("args", arguments(list(container, "args")));
+        container.put(
+                "resources", written(ResourceProfile.class, ClusterDefaults.sidecar(agent.resources(), REQUESTS)));
+        if (!agent.tolerations().isEmpty()) {
+            pod.put(
+                    "tolerations",
+                    agent.tolerations().stream()
+                            .map(one -> written(Toleration.class, one))
+                            .toList());
+        }
+        return new TenantObject(object.collection(), object.name(), JsonText.write(tree));
+    }
+
+    /** The kubelet would take a dollar sign for the beginning of a variable. */
+    private List<String> arguments(List<?> usual) {
+        Stream<String> kept = usual.stream()
+                .map(String::valueOf)
+                .filter(argument ->
+                        !agent.extraArgs().containsKey(argument.substring("--".length(), argument.indexOf('='))));
+        Stream<String> added = new TreeMap<>(agent.extraArgs())
+                .entrySet().stream()
+                        .map(flag ->
+                                "--" + flag.getKey() + "=" + flag.getValue().replace("$", "$$"));
+        return Stream.concat(kept, added).toList();
+    }
+
+    /** Descriptions write these types as Kubernetes does. */
+    @SuppressWarnings("unchecked")
+    private static <T> Object written(Class<T> type, T value) {
+        return ((Codec<T>) Objects.requireNonNull(ModelForms.ALL.get(type))).write(value);
+    }
+
+    private static Map<String, Object> child(Map<String, Object> tree, String name) {
+        return map(Objects.requireNonNull(tree.get(name)));
+    }
+
+    private static List<?> list(Map<String, Object> tree, String name) {
+        return (List<?>) Objects.requireNonNull(tree.get(name));
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Map<String, Object> map(Object tree) {
+        return (Map<String, Object>) tree;
+    }
+}
