@@ -1,6 +1,7 @@
 package io.hcp.core.internal.spec.kamaji;
 
 import java.util.List;
+import java.util.Map;
 
 /** Converts {@code addons}. In Kamaji an add-on is on if it is named, even without fields. */
 final class AddonMapping {
@@ -8,6 +9,10 @@ final class AddonMapping {
     static final String TUNNEL = ADDONS + "konnectivity";
 
     private static final int TUNNEL_PORT = 8132;
+
+    /** Kamaji's default, which is not written out: agents that tolerate all taints also reach the other nodes. */
+    private static final List<Map<String, String>> AGENT_TOLERATIONS =
+            List.of(Map.of("key", "CriticalAddonsOnly", "operator", "Exists"));
 
     private AddonMapping() {}
 
@@ -22,6 +27,11 @@ final class AddonMapping {
             translation.target.put(
                     TUNNEL + ".port", translation.source.take(port).orElse(TUNNEL_PORT), port);
             translation.target.put(TUNNEL + ".sharesService", true, TUNNEL);
+            String tolerations = TUNNEL + ".agent.tolerations";
+            Object written = SourceFields.withoutEmptyTexts(translation.source.list(tolerations));
+            if (!written.equals(AGENT_TOLERATIONS)) {
+                translation.target.put(tolerations, written, tolerations);
+            }
         }
     }
 }

@@ -50,10 +50,6 @@ final class CommandLine {
         return following.isPresent() ? 2 : 1;
     }
 
-    String path() {
-        return path;
-    }
-
     String path(String flag) {
         return path + "[" + flag + "]";
     }
@@ -84,10 +80,6 @@ final class CommandLine {
 
     boolean has(String flag, String value) {
         return List.of(value).equals(flags.get(flag));
-    }
-
-    void put(String flag, String value) {
-        flags.put(flag, List.of(value));
     }
 
     void drop(String flag, String meaning, String remedy) {

@@ -20,6 +20,10 @@ final class DroppedFlags {
                     + "|tls-(?:cert|private-key)-file|etcd-(?:servers|prefix|cafile|certfile|keyfile)"),
             "scheduler",
             Pattern.compile("(?:authentication-|authorization-)?kubeconfig|bind-address|leader-elect"),
+            "konnectivityServer",
+            Pattern.compile(
+                    "uds-name|cluster-(?:cert|key)|mode|(?:server|agent|admin|health)-port|kubeconfig|server-count"
+                            + "|agent-(?:namespace|service-account)|authentication-audience"),
             "kine",
             Pattern.compile("endpoint"));
 

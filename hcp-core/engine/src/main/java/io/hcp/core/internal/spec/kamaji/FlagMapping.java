@@ -11,14 +11,13 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Converts the {@code extraArgs} of the programs of Kubernetes, and the fields that are flags or come from flags. */
+/** Converts the {@code extraArgs} of all programs, and the flags that are fields here. */
 final class FlagMapping {
     private static final String KUBERNETES = "spec.kubernetes.";
     private static final String CLUSTER_DOMAIN = "cluster.local";
     /** Kamaji's issuer, whatever the tenant's domain is. */
     private static final String ISSUER = "https://kubernetes.default.svc." + CLUSTER_DOMAIN;
 
-    private static final List<String> ADDRESS_TYPES = List.of("InternalIP", "ExternalIP", "Hostname");
     private static final Set<String> LIST_TYPES = Set.of("strings", "int32Slice", "mapStringString", "stringToString");
     private static final Pattern GATE = Pattern.compile("(?:kube:)?(\\w+) *= *(?i:(true|t|1)|false|f|0)");
 
@@ -34,6 +33,12 @@ final class FlagMapping {
         mapping.convert("apiServer", Component.KUBE_APISERVER, mapping::apiServer);
         mapping.convert("controllerManager", Component.KUBE_CONTROLLER_MANAGER, flags -> {});
         mapping.convert("scheduler", Component.KUBE_SCHEDULER, flags -> {});
+        mapping.sidecar("kine", TenantMapping.DEPLOYMENT + "extraArgs.kine", TenantMapping.CONTROL_PLANE + "kine");
+        mapping.sidecar(
+                "konnectivityServer",
+                AddonMapping.TUNNEL + ".server.extraArgs",
+                TenantMapping.CONTROL_PLANE + "konnectivityServer");
+        mapping.sidecar("agent", AddonMapping.TUNNEL + ".agent.extraArgs", AddonMapping.TUNNEL + ".agent");
         translation.target.put(KUBERNETES + "featureGates", mapping.gates, TenantMapping.DEPLOYMENT + "extraArgs");
     }
 
@@ -43,6 +48,12 @@ final class FlagMapping {
         flags.takeItems("feature-gates").forEach(gate -> gate(gate, flags.path("feature-gates")));
         fields.accept(flags);
         flags.moveTo(TenantMapping.CONTROL_PLANE + program + ".extraArgs", flag -> isList(component, flag));
+    }
+
+    private void sidecar(String program, String from, String to) {
+        CommandLine flags = new CommandLine(translation, from);
+        DroppedFlags.apply(program, flags);
+        flags.moveTo(to + ".extraArgs", flag -> false);
     }
 
     private static boolean isList(Component component, String name) {
@@ -72,10 +83,7 @@ final class FlagMapping {
         String disabled = "disable-admission-plugins";
         translation.target.put(
                 KUBERNETES + "admissionPlugins.disabled", flags.takeItems(disabled), flags.path(disabled));
-        List<String> types = translation.source.texts(KUBERNETES + "kubelet.preferredAddressTypes");
-        if (!types.isEmpty() && !types.equals(ADDRESS_TYPES)) {
-            flags.put("kubelet-preferred-address-types", String.join(",", types));
-        }
+
         issuers(flags);
         OidcMapping.apply(translation, flags);
     }

@@ -1,49 +1,95 @@
 package io.hcp.core.internal.spec.kamaji;
 
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
-/** Converts where images come from. */
+/** Converts the names of images. Each is named by itself, since Kamaji's {@code registry} is that of three programs only. */
 final class ImageMapping {
-    private static final String SETTINGS = TenantMapping.DEPLOYMENT + "registrySettings.";
+    private static final String SETTINGS = TenantMapping.DEPLOYMENT + "registrySettings";
+    private static final String IMAGES = TenantMapping.CONTROL_PLANE + "registrySettings.images";
     private static final String REGISTRY = "registry.k8s.io";
-    private static final String TUNNEL = AddonMapping.TUNNEL;
 
-    private static final List<Gap> GAPS = List.of(
-            gap(SETTINGS + "apiServerImage").unless("kube-apiserver"),
-            gap(SETTINGS + "controllerManagerImage").unless("kube-controller-manager"),
-            gap(SETTINGS + "schedulerImage").unless("kube-scheduler"),
-            gap(SETTINGS + "tagSuffix"),
-            gap(AddonMapping.ADDONS + "coreDNS.imageRepository"),
-            gap(AddonMapping.ADDONS + "coreDNS.imageTag"),
-            gap(AddonMapping.ADDONS + "kubeProxy.imageRepository"),
-            gap(AddonMapping.ADDONS + "kubeProxy.imageTag"),
-            gap(TUNNEL + ".server.image").unless(REGISTRY + "/kas-network-proxy/proxy-server"),
-            gap(TUNNEL + ".server.version"),
-            gap(TUNNEL + ".agent.image").unless(REGISTRY + "/kas-network-proxy/proxy-agent"),
-            gap(TUNNEL + ".agent.version"));
+    private final Translation translation;
+    private final SourceFields source;
+    private final Map<String, Map<String, Object>> images = new TreeMap<>();
 
-    private ImageMapping() {}
-
-    private static Gap gap(String path) {
-        return new Gap(
-                path,
-                "Images have their usual names and the versions that go with the release of Kubernetes.",
-                "To take them from a mirror, set controlPlane.registrySettings.registry.");
+    private ImageMapping(Translation translation) {
+        this.translation = translation;
+        this.source = translation.source;
     }
 
     static void apply(Translation translation) {
-        String path = SETTINGS + "registry";
-        translation
-                .source
-                .text(path)
-                .filter(registry -> !registry.equals(REGISTRY))
-                .ifPresent(registry -> {
-                    translation.target.put(TenantMapping.CONTROL_PLANE + "registrySettings.registry", registry, path);
-                    translation.note(
-                            path,
-                            "All images come from this registry now, also those of add-ons, the tunnel and kine.",
-                            "Mirror them there.");
+        ImageMapping mapping = new ImageMapping(translation);
+        mapping.programs();
+        mapping.coreDns();
+        mapping.kubeProxy();
+        mapping.tunnel("server");
+        mapping.tunnel("agent");
+        translation.target.put(IMAGES, mapping.images, SETTINGS);
+    }
+
+    private void programs() {
+        String registry = source.text(SETTINGS + ".registry").orElse(REGISTRY);
+        Optional<String> suffix = source.text(SETTINGS + ".tagSuffix");
+        Map.of(
+                        "kube-apiserver", "apiServerImage",
+                        "kube-controller-manager", "controllerManagerImage",
+                        "kube-scheduler", "schedulerImage")
+                .forEach((image, field) -> {
+                    repository(
+                            image,
+                            registry + "/" + source.text(SETTINGS + "." + field).orElse(image),
+                            SETTINGS);
+                    suffix.ifPresent(text -> set(image, "tagSuffix", text, SETTINGS + ".tagSuffix"));
                 });
-        GAPS.forEach(gap -> gap.apply(translation));
+    }
+
+    private void coreDns() {
+        String image = "coredns/coredns";
+        String path = AddonMapping.ADDONS + "coreDNS.";
+        Optional<String> registry = source.text(path + "imageRepository");
+        registry.filter(name -> !name.equals(REGISTRY))
+                .ifPresent(name -> repository(image, name + "/coredns", path + "imageRepository"));
+        if (registry.isPresent()) {
+            source.text(path + "imageTag").ifPresent(tag -> set(image, "tag", tag, path + "imageTag"));
+        } else {
+            new Gap(
+                            path + "imageTag",
+                            "Kamaji ignores it without imageRepository, so it is left out.",
+                            "To use it, set the tag of " + image + " in controlPlane.registrySettings.images.")
+                    .apply(translation);
+        }
+    }
+
+    private void kubeProxy() {
+        String image = "kube-proxy";
+        String path = AddonMapping.ADDONS + "kubeProxy.";
+        source.text(path + "imageRepository")
+                .ifPresent(name -> repository(image, name + "/" + image, path + "imageRepository"));
+        source.text(path + "imageTag").ifPresent(tag -> set(image, "tag", tag, path + "imageTag"));
+    }
+
+    private void tunnel(String side) {
+        String path = AddonMapping.TUNNEL + "." + side + ".";
+        source.text(path + "image")
+                .ifPresent(name -> repository("kas-network-proxy/proxy-" + side, name, path + "image"));
+        new Gap(
+                        path + "version",
+                        "The version of the tunnel goes with the library, which relies on its flags and metrics.",
+                        "If the image comes from a mirror, copy the version that the plan names there.")
+                .apply(translation);
+    }
+
+    private void repository(String image, String name, String origin) {
+        if (!name.equals(REGISTRY + "/" + image)) {
+            set(image, "repository", name, origin);
+        }
+    }
+
+    private void set(String image, String field, String value, String origin) {
+        images.computeIfAbsent(image, any -> new LinkedHashMap<>()).put(field, value);
+        translation.target.trace(IMAGES + "[" + image + "]." + field, origin);
     }
 }

@@ -95,7 +95,8 @@ final class NetworkMapping {
             source.take(path);
             translation.note(
                     path,
-                    "No %s is created. Its host name is in certSANs, but kubeconfigs and nodes get the address of the Service."
+                    ("No %s is created: it routes by TLS server name, which pods of the tenant do not send."
+                                    + " Its host name is in certSANs, but kubeconfigs and nodes get the address of the Service.")
                             .formatted(kind),
                     ("For clients, create the %s yourself, with TLS passthrough to the Service that has the tenant's name."
                                     + " For nodes, set exposure: LoadBalancer and hostname in networkProfile, and point the name there.")

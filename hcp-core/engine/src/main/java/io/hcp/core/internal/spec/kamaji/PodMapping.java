@@ -1,65 +1,53 @@
 package io.hcp.core.internal.spec.kamaji;
 
-import java.math.BigDecimal;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-/** Converts what is said of the pods and their containers. */
+/** Converts where the pods run, and what is written on them. */
 final class PodMapping {
     private static final String DEPLOYMENT = TenantMapping.DEPLOYMENT;
     private static final String CONTROL_PLANE = TenantMapping.CONTROL_PLANE;
     private static final String PODS = CONTROL_PLANE + "pods.";
 
+    private static final String KAMAJI_LABELS = "kamaji.clastix.io/";
+    private static final String TENANT_LABEL = "hcp.io/tenant";
+
     private PodMapping() {}
 
     static void apply(Translation translation) {
-        translation.moveMap(DEPLOYMENT + "nodeSelector", PODS + "nodeSelector");
+        translation.moveMap(DEPLOYMENT + "additionalMetadata.labels", CONTROL_PLANE + "deploymentLabels");
+        translation.moveMap(DEPLOYMENT + "additionalMetadata.annotations", CONTROL_PLANE + "deploymentAnnotations");
         translation.moveMap(DEPLOYMENT + "podAdditionalMetadata.labels", PODS + "labels");
         translation.moveMap(DEPLOYMENT + "podAdditionalMetadata.annotations", PODS + "annotations");
+        translation.moveMap(DEPLOYMENT + "nodeSelector", PODS + "nodeSelector");
         translation.move(DEPLOYMENT + "runtimeClassName", PODS + "runtimeClassName");
-        tolerations(translation);
-        for (String program : List.of("apiServer", "controllerManager", "scheduler", "kine")) {
-            resources(translation, DEPLOYMENT + "resources." + program, program);
+        translation.moveList(DEPLOYMENT + "tolerations", PODS + "tolerations");
+        for (String field : List.of("affinity", "topologySpreadConstraints")) {
+            translation.source.take(DEPLOYMENT + field).ifPresent(rules -> {
+                Object relabelled = relabelled(rules);
+                translation.target.put(PODS + field, relabelled, DEPLOYMENT + field);
+                if (relabelled.toString().contains(KAMAJI_LABELS)) {
+                    translation.note(
+                            DEPLOYMENT + field,
+                            "It selects pods by a label of Kamaji, which the pods no longer have.",
+                            "Select them by label " + TENANT_LABEL
+                                    + ", or by one that you add to controlPlane.pods.labels.");
+                }
+            });
         }
-        resources(translation, AddonMapping.TUNNEL + ".server.resources", "konnectivityServer");
-        Stream.of(
-                        DEPLOYMENT + "affinity",
-                        DEPLOYMENT + "additionalMetadata",
-                        DEPLOYMENT + "additionalContainers",
-                        DEPLOYMENT + "additionalInitContainers",
-                        DEPLOYMENT + "additionalVolumes",
-                        DEPLOYMENT + "additionalVolumeMounts",
-                        DEPLOYMENT + "extraArgs.kine",
-                        AddonMapping.TUNNEL + ".server.extraArgs")
-                .forEach(path -> new Gap(path, "This field has no counterpart and is left out.", "Do without it.")
-                        .apply(translation));
     }
 
-    private static void tolerations(Translation translation) {
-        List<Object> tolerations = translation.source.list(DEPLOYMENT + "tolerations");
-        for (Object toleration : tolerations) {
-            if (toleration instanceof Map<?, ?> fields) {
-                fields.values().removeIf(""::equals);
-            }
+    /** Selectors of a tenant's pods have to name the label that the pods have here. */
+    private static Object relabelled(Object tree) {
+        if (tree instanceof List<?> list) {
+            return list.stream().map(PodMapping::relabelled).toList();
         }
-        translation.target.put(PODS + "tolerations", tolerations, DEPLOYMENT + "tolerations");
-    }
-
-    private static void resources(Translation translation, String path, String program) {
-        Map<String, Object> resources = translation.source.map(path);
-        for (Object amounts : resources.values()) {
-            if (amounts instanceof Map<?, ?> byName) {
-                SourceFields.fields(byName).replaceAll((name, amount) -> asText(amount));
-            }
+        if (tree instanceof Map<?, ?> map) {
+            Map<Object, Object> fields = new LinkedHashMap<>();
+            map.forEach((key, value) -> fields.put(relabelled(key), relabelled(value)));
+            return fields;
         }
-        translation.target.put(CONTROL_PLANE + program + ".resources", resources, path);
-    }
-
-    /** YAML reads {@code 0.5} and {@code 1e9} as numbers with a fraction. */
-    private static Object asText(Object amount) {
-        return amount instanceof Double number && Double.isFinite(number)
-                ? BigDecimal.valueOf(number).stripTrailingZeros().toPlainString()
-                : amount;
+        return tree.equals(KAMAJI_LABELS + "name") ? TENANT_LABEL : tree;
     }
 }

@@ -38,6 +38,20 @@ final class SourceFields {
                 : value.equals("") || value.equals(List.of());
     }
 
+    /** {@return a copy of a Kubernetes type without the fields that are empty text, which means unset there} */
+    static Object withoutEmptyTexts(Object tree) {
+        if (tree instanceof List<?> list) {
+            return list.stream().map(SourceFields::withoutEmptyTexts).toList();
+        }
+        if (!(tree instanceof Map<?, ?> map)) {
+            return tree;
+        }
+        Map<String, Object> copy = new LinkedHashMap<>(fields(map));
+        copy.values().removeIf(""::equals);
+        copy.replaceAll((name, value) -> withoutEmptyTexts(value));
+        return copy;
+    }
+
     /** {@return whether a field is there, even an empty one} */
     boolean has(String path) {
         return find(path, false).isPresent();

@@ -30,6 +30,11 @@ final class TargetFields {
         group.put(names[names.length - 1], value);
     }
 
+    /** Records where a part of a field is from. */
+    void trace(String path, String origin) {
+        origins.put(path, origin);
+    }
+
     /** {@return the path in Kamaji's resource of a field or of a part of it; the same path if it is from nowhere} */
     String origin(String path) {
         return origins.entrySet().stream()

@@ -57,10 +57,6 @@ final class TenantGaps {
                                 "Leave room in the under cluster for one more pod.")
                         .unless(Map.of("type", "RollingUpdate", "rollingUpdate", SURGE)),
                 new Gap(
-                        DEPLOYMENT + "topologySpreadConstraints",
-                        "These constraints are left out: replicas are spread over nodes and zones where that is possible.",
-                        "To require it, use podAntiAffinity in controlPlane.pods.affinity."),
-                new Gap(
                         DEPLOYMENT + "probes",
                         "The timing of probes is fixed. A program has 5 minutes to start, instead of Kamaji's 30 seconds.",
                         "If that is too short, set controlPlane.startupTimeout."));
@@ -109,17 +105,11 @@ final class TenantGaps {
 
     private static Stream<Gap> agents() {
         String agent = TUNNEL + "agent.";
-        String placed = "Agents of the tunnel run on every node, as a DaemonSet that tolerates all taints.";
+        String placed = "Agents of the tunnel always run as a DaemonSet, one on each node.";
         return Stream.of(
                 new Gap(agent + "mode", placed, NOTHING).unless("DaemonSet"),
                 new Gap(agent + "replicas", placed, NOTHING).unless(0),
-                new Gap(agent + "tolerations", placed, NOTHING)
-                        .unless(List.of(Map.of("key", "CriticalAddonsOnly", "operator", "Exists"))),
                 new Gap(agent + "hostNetwork", "Agents of the tunnel always use the network of their node.", NOTHING)
-                        .unless(false),
-                new Gap(
-                        agent + "extraArgs",
-                        "The flags of the tunnel's agents are fixed, and these are left out.",
-                        "If they name another server, set addons.konnectivity.address or hostname, and remove sharesService."));
+                        .unless(false));
     }
 }

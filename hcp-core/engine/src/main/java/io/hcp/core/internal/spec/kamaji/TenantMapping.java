@@ -51,6 +51,7 @@ final class TenantMapping {
         NetworkMapping.apply(translation);
         FlagMapping.apply(translation);
         PodMapping.apply(translation);
+        ContainerMapping.apply(translation);
         AddonMapping.apply(translation);
         ImageMapping.apply(translation);
         KubeletMapping.apply(translation);

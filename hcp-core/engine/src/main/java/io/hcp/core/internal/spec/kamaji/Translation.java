@@ -36,6 +36,11 @@ final class Translation {
         source.take(from).ifPresent(value -> target.put(to, value, from));
     }
 
+    /** Moves a list of a Kubernetes type. */
+    void moveList(String from, String to) {
+        target.put(to, SourceFields.withoutEmptyTexts(source.list(from)), from);
+    }
+
     /** Moves labels or annotations. */
     void moveMap(String from, String to) {
         target.put(to, source.map(from), from);
@@ -62,6 +67,12 @@ final class Translation {
             String origin = target.origin(problem.path());
             if (problem.code().equals("UnknownField") && target.remove(problem.path())) {
                 note(origin, "This field has no counterpart and is left out.", sentence(problem.remedy()));
+            } else if (problem.code().equals("FieldForbidden") && target.remove(problem.path())) {
+                String reason = problem.remedy().replaceFirst(".*?leave it out: ", "");
+                note(
+                        origin,
+                        "This is not allowed, and is left out: " + reason + ".",
+                        "Check that the pod works without it.");
             } else {
                 problems.add(problem.code(), origin, problem.value(), problem.remedy());
             }

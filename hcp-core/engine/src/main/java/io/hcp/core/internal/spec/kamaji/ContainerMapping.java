@@ -1,0 +1,109 @@
+package io.hcp.core.internal.spec.kamaji;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Converts the resources and mounts of the programs, and additional containers and volumes. */
+final class ContainerMapping {
+    private static final String DEPLOYMENT = TenantMapping.DEPLOYMENT;
+    private static final String CONTROL_PLANE = TenantMapping.CONTROL_PLANE;
+    private static final Set<String> SECRET_FIELDS = Set.of("secret", "secretRef", "secretKeyRef");
+
+    private ContainerMapping() {}
+
+    static void apply(Translation translation) {
+        for (String program : List.of("apiServer", "controllerManager", "scheduler")) {
+            resources(translation, DEPLOYMENT + "resources." + program, program);
+            translation.moveList(
+                    DEPLOYMENT + "additionalVolumeMounts." + program, CONTROL_PLANE + program + ".volumeMounts");
+        }
+        resources(translation, DEPLOYMENT + "resources.kine", "kine");
+        resources(translation, AddonMapping.TUNNEL + ".server.resources", "konnectivityServer");
+        for (String field : List.of("additionalContainers", "additionalInitContainers", "additionalVolumes")) {
+            additional(translation, field);
+        }
+    }
+
+    private static void resources(Translation translation, String path, String program) {
+        Map<String, Object> resources = translation.source.map(path);
+        amountsAsText(resources);
+        translation.target.put(CONTROL_PLANE + program + ".resources", resources, path);
+    }
+
+    private static void additional(Translation translation, String field) {
+        List<Object> written = translation.source.list(DEPLOYMENT + field);
+        List<Object> kept = new ArrayList<>();
+        for (int i = 0; i < written.size(); i++) {
+            String path = DEPLOYMENT + field + "[" + i + "]";
+            Object item = written.get(i);
+            if (field.equals("additionalContainers") && field(item, "name").equals(Optional.of("kine"))) {
+                translation.note(
+                        path,
+                        "In Kamaji this container only chooses the image of kine, whose version is fixed here. It is left out.",
+                        "To take kine from a mirror, name rancher/kine in controlPlane.registrySettings.images.");
+                continue;
+            }
+            field(item, "resources").ifPresent(ContainerMapping::amountsAsText);
+            numberProbePorts(item);
+            translation.target.trace(CONTROL_PLANE + field + "[" + kept.size() + "]", path);
+            kept.add(SourceFields.withoutEmptyTexts(item));
+            if (usesSecret(item)) {
+                translation.note(
+                        path,
+                        "Only Secrets of type hcp.io/containers can be used, so that a description cannot read the keys of other tenants.",
+                        "Copy the Secret to a new one of that type, and write its name in the description.");
+            }
+        }
+        translation.target.put(CONTROL_PLANE + field, kept, DEPLOYMENT + field);
+    }
+
+    private static Optional<Object> field(Object tree, String name) {
+        return Optional.ofNullable(tree instanceof Map<?, ?> fields ? fields.get(name) : null);
+    }
+
+    private static Stream<?> children(Object tree) {
+        if (tree instanceof Map<?, ?> fields) {
+            return fields.values().stream();
+        }
+        return tree instanceof List<?> items ? items.stream() : Stream.empty();
+    }
+
+    private static boolean usesSecret(Object tree) {
+        return SECRET_FIELDS.stream().anyMatch(name -> field(tree, name).isPresent())
+                || children(tree).anyMatch(ContainerMapping::usesSecret);
+    }
+
+    /** A probe of a description names its port by number. */
+    private static void numberProbePorts(Object container) {
+        Map<Object, Object> numbers = new HashMap<>();
+        field(container, "ports").stream()
+                .flatMap(ContainerMapping::children)
+                .forEach(port -> field(port, "name")
+                        .ifPresent(
+                                name -> field(port, "containerPort").ifPresent(number -> numbers.put(name, number))));
+        Stream.of("startupProbe", "readinessProbe", "livenessProbe")
+                .flatMap(name -> field(container, name).stream())
+                .flatMap(ContainerMapping::children)
+                .filter(Map.class::isInstance)
+                .forEach(check -> SourceFields.fields((Map<?, ?>) check)
+                        .computeIfPresent("port", (key, port) -> numbers.getOrDefault(port, port)));
+    }
+
+    /** YAML reads {@code 0.5} and {@code 1e9} as numbers with a fraction. */
+    private static void amountsAsText(Object resources) {
+        children(resources)
+                .filter(Map.class::isInstance)
+                .forEach(amounts -> SourceFields.fields((Map<?, ?>) amounts)
+                        .replaceAll((name, amount) -> amount instanceof Double number && Double.isFinite(number)
+                                ? BigDecimal.valueOf(number)
+                                        .stripTrailingZeros()
+                                        .toPlainString()
+                                : amount));
+    }
+}
