@@ -58,7 +58,8 @@ public final class SharingWorld {
         return world;
     }
 
-    static DataStore store(UnderWorld world) {
+    /** {@return the description of datastore {@code shared}} */
+    public static DataStore store(UnderWorld world) {
         return DataStore.builder()
                 .name("shared")
                 .etcd(e -> e.addEndpoint(world.etcd().endpoints().get(0).toString())

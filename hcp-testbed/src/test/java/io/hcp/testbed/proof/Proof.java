@@ -29,6 +29,9 @@ public @interface Proof {
     /** The JDK that it needs besides the one it runs on; 0 for none. */
     int jdk() default 0;
 
+    /** Whether it needs the files of Kamaji that {@code KamajiFiles} finds. */
+    boolean kamajiFiles() default false;
+
     /** Whether it needs to be root. */
     boolean root() default false;
 

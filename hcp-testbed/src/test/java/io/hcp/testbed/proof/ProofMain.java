@@ -3,6 +3,7 @@ package io.hcp.testbed.proof;
 import com.sun.management.OperatingSystemMXBean;
 import io.hcp.core.internal.component.Program;
 import io.hcp.testbed.Programs;
+import io.hcp.testbed.kamaji.KamajiFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -144,6 +145,9 @@ final class ProofMain {
     private static Optional<String> missing(Proof proof) throws IOException {
         if (proof.root() && !System.getProperty("user.name").equals("root")) {
             return Optional.of("it needs root");
+        }
+        if (proof.kamajiFiles() && KamajiFiles.missing().isPresent()) {
+            return KamajiFiles.missing();
         }
         if (proof.jdk() > 0 && Jdks.find(proof.jdk()).isEmpty()) {
             return Optional.of("it needs a JDK " + proof.jdk() + " below /usr/lib/jvm");
