@@ -3,6 +3,7 @@ package io.hcp.core.internal.spec.kamaji;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,9 @@ final class ContainerMapping {
             }
             field(item, "resources").ifPresent(ContainerMapping::amountsAsText);
             numberProbePorts(item);
+            if (field.endsWith("Containers")) {
+                keepWritable(item);
+            }
             translation.target.trace(CONTROL_PLANE + field + "[" + kept.size() + "]", path);
             kept.add(SourceFields.withoutEmptyTexts(item));
             if (usesSecret(item)) {
@@ -77,6 +81,15 @@ final class ContainerMapping {
     private static boolean usesSecret(Object tree) {
         return SECRET_FIELDS.stream().anyMatch(name -> field(tree, name).isPresent())
                 || children(tree).anyMatch(ContainerMapping::usesSecret);
+    }
+
+    /** Unlike in Kubernetes, the root file system of a container is read-only by default. */
+    private static void keepWritable(Object container) {
+        if (container instanceof Map<?, ?> fields
+                && SourceFields.fields(fields).computeIfAbsent("securityContext", any -> new LinkedHashMap<>())
+                        instanceof Map<?, ?> context) {
+            SourceFields.fields(context).putIfAbsent("readOnlyRootFilesystem", false);
+        }
     }
 
     /** A probe of a description names its port by number. */

@@ -68,7 +68,11 @@ final class ImageMapping {
         String path = AddonMapping.ADDONS + "kubeProxy.";
         source.text(path + "imageRepository")
                 .ifPresent(name -> repository(image, name + "/" + image, path + "imageRepository"));
-        source.text(path + "imageTag").ifPresent(tag -> set(image, "tag", tag, path + "imageTag"));
+        new Gap(
+                        path + "imageTag",
+                        "kube-proxy always has the version of Kubernetes, so this tag is left out.",
+                        "For a vendor's build, set the tagSuffix of kube-proxy in controlPlane.registrySettings.images.")
+                .apply(translation);
     }
 
     private void tunnel(String side) {
@@ -78,7 +82,7 @@ final class ImageMapping {
         new Gap(
                         path + "version",
                         "The version of the tunnel goes with the library, which relies on its flags and metrics.",
-                        "If the image comes from a mirror, copy the version that the plan names there.")
+                        "If the image comes from a mirror, that needs the library's version.")
                 .apply(translation);
     }
 
