@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '8'
+    hcp.io/crd-revision: '9'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -172,6 +172,30 @@ spec:
                                   message: write a number of bytes below 8192Pi
                             type: object
                         type: object
+                      volumeMounts:
+                        description: Where the program sees additionalVolumes; not
+                          on the local backend.
+                        items:
+                          description: Where a volume is mounted.
+                          properties:
+                            name:
+                              description: The name of one of additionalVolumes.
+                              type: string
+                            mountPath:
+                              description: The absolute path in the container.
+                              type: string
+                            subPath:
+                              description: A path within the volume; default its root.
+                              type: string
+                            readOnly:
+                              description: Whether writing is refused; default false.
+                              type: boolean
+                          required:
+                          - name
+                          - mountPath
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   controllerManager:
                     description: kube-controller-manager.
@@ -245,6 +269,30 @@ spec:
                                   message: write a number of bytes below 8192Pi
                             type: object
                         type: object
+                      volumeMounts:
+                        description: Where the program sees additionalVolumes; not
+                          on the local backend.
+                        items:
+                          description: Where a volume is mounted.
+                          properties:
+                            name:
+                              description: The name of one of additionalVolumes.
+                              type: string
+                            mountPath:
+                              description: The absolute path in the container.
+                              type: string
+                            subPath:
+                              description: A path within the volume; default its root.
+                              type: string
+                            readOnly:
+                              description: Whether writing is refused; default false.
+                              type: boolean
+                          required:
+                          - name
+                          - mountPath
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   scheduler:
                     description: kube-scheduler.
@@ -318,6 +366,30 @@ spec:
                                   message: write a number of bytes below 8192Pi
                             type: object
                         type: object
+                      volumeMounts:
+                        description: Where the program sees additionalVolumes; not
+                          on the local backend.
+                        items:
+                          description: Where a volume is mounted.
+                          properties:
+                            name:
+                              description: The name of one of additionalVolumes.
+                              type: string
+                            mountPath:
+                              description: The absolute path in the container.
+                              type: string
+                            subPath:
+                              description: A path within the volume; default its root.
+                              type: string
+                            readOnly:
+                              description: Whether writing is refused; default false.
+                              type: boolean
+                          required:
+                          - name
+                          - mountPath
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   kine:
                     description: kine, beside each API server of a tenant in PostgreSQL.
@@ -385,6 +457,12 @@ spec:
                                   message: write a number of bytes below 8192Pi
                             type: object
                         type: object
+                      extraArgs:
+                        additionalProperties:
+                          type: string
+                        description: More flags of the program, without the leading
+                          dashes; those that hcp needs are refused.
+                        type: object
                     type: object
                   konnectivityServer:
                     description: The server of the tunnel, beside each API server.
@@ -451,6 +529,12 @@ spec:
                                     < 0
                                   message: write a number of bytes below 8192Pi
                             type: object
+                        type: object
+                      extraArgs:
+                        additionalProperties:
+                          type: string
+                        description: More flags of the program, without the leading
+                          dashes; those that hcp needs are refused.
                         type: object
                     type: object
                   kmsPlugin:
@@ -543,6 +627,1145 @@ spec:
                     - image
                     - socket
                     type: object
+                  additionalContainers:
+                    description: Containers of your own in each pod; not on the local
+                      backend.
+                    items:
+                      description: A container of your own.
+                      properties:
+                        name:
+                          description: Its name, unique in the pod.
+                          maxLength: 63
+                          pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                          type: string
+                        image:
+                          description: The whole name of the image.
+                          type: string
+                        imagePullPolicy:
+                          description: When nodes fetch the image; default as in Kubernetes.
+                          enum:
+                          - Always
+                          - IfNotPresent
+                          - Never
+                          type: string
+                        command:
+                          description: The program; default the entrypoint of the
+                            image.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        args:
+                          description: Its arguments; no secrets.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        workingDir:
+                          description: Its working directory; default that of the
+                            image.
+                          type: string
+                        env:
+                          description: Environment variables.
+                          items:
+                            description: An environment variable.
+                            properties:
+                              name:
+                                description: Its name.
+                                type: string
+                              value:
+                                description: Its value; no secrets.
+                                type: string
+                              valueFrom:
+                                description: Where its value comes from.
+                                properties:
+                                  fieldRef:
+                                    description: A field of the pod.
+                                    properties:
+                                      fieldPath:
+                                        description: A field of the pod, for example
+                                          metadata.name.
+                                        type: string
+                                      apiVersion:
+                                        description: Always v1.
+                                        enum:
+                                        - v1
+                                        type: string
+                                    type: object
+                                  configMapKeyRef:
+                                    description: An entry of a ConfigMap.
+                                    properties:
+                                      name:
+                                        description: The name of the object.
+                                        maxLength: 253
+                                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                        type: string
+                                      key:
+                                        description: The key of the entry.
+                                        type: string
+                                    required:
+                                    - name
+                                    - key
+                                    type: object
+                                  secretKeyRef:
+                                    description: An entry of a Secret of type hcp.io/containers.
+                                    properties:
+                                      name:
+                                        description: The name of the object.
+                                        maxLength: 253
+                                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                        type: string
+                                      key:
+                                        description: The key of the entry.
+                                        type: string
+                                    required:
+                                    - name
+                                    - key
+                                    type: object
+                                type: object
+                            required:
+                            - name
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        envFrom:
+                          description: Objects whose entries become environment variables.
+                          items:
+                            description: An object whose entries become environment
+                              variables.
+                            properties:
+                              prefix:
+                                description: What is put before each name; default
+                                  nothing.
+                                type: string
+                              configMapRef:
+                                description: A ConfigMap.
+                                properties:
+                                  name:
+                                    description: The name of a ConfigMap.
+                                    maxLength: 253
+                                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                type: object
+                              secretRef:
+                                description: A Secret.
+                                properties:
+                                  name:
+                                    description: The name of a Secret of type hcp.io/containers.
+                                    maxLength: 253
+                                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                type: object
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        ports:
+                          description: The ports at which it listens.
+                          items:
+                            description: A port at which it listens.
+                            properties:
+                              containerPort:
+                                description: Its number.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              name:
+                                description: Its name, unique in the pod.
+                                type: string
+                              protocol:
+                                description: Its protocol; default TCP.
+                                enum:
+                                - TCP
+                                - UDP
+                                - SCTP
+                                type: string
+                            required:
+                            - containerPort
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        resources:
+                          description: Requests and limits; default small requests.
+                          properties:
+                            requests:
+                              description: What is kept for it; chosen at creation
+                                if unset.
+                              properties:
+                                cpu:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Processors, for example 250m.
+                                  maxLength: 30
+                                  maximum: 999999
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                  x-kubernetes-int-or-string: true
+                                memory:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Memory, for example 512Mi.
+                                  exclusiveMaximum: true
+                                  maxLength: 30
+                                  maximum: 1000000000000000000
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                            limits:
+                              description: What it cannot exceed; default nothing.
+                              properties:
+                                cpu:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Processors, for example 250m.
+                                  maxLength: 30
+                                  maximum: 999999
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                  x-kubernetes-int-or-string: true
+                                memory:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Memory, for example 512Mi.
+                                  exclusiveMaximum: true
+                                  maxLength: 30
+                                  maximum: 1000000000000000000
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                          type: object
+                        volumeMounts:
+                          description: Where it sees additionalVolumes.
+                          items:
+                            description: Where a volume is mounted.
+                            properties:
+                              name:
+                                description: The name of one of additionalVolumes.
+                                type: string
+                              mountPath:
+                                description: The absolute path in the container.
+                                type: string
+                              subPath:
+                                description: A path within the volume; default its
+                                  root.
+                                type: string
+                              readOnly:
+                                description: Whether writing is refused; default false.
+                                type: boolean
+                            required:
+                            - name
+                            - mountPath
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        securityContext:
+                          description: Its user and rights.
+                          properties:
+                            runAsUser:
+                              description: The user, not 0; default that of the pod.
+                              format: int64
+                              type: integer
+                            runAsGroup:
+                              description: The group; default that of the pod.
+                              format: int64
+                              type: integer
+                            readOnlyRootFilesystem:
+                              description: Whether the image's files are read-only;
+                                default true.
+                              type: boolean
+                            capabilities:
+                              description: Capabilities of Linux.
+                              properties:
+                                add:
+                                  description: 'The capabilities that it keeps: NET_BIND_SERVICE,
+                                    or none.'
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                drop:
+                                  description: Always [ALL].
+                                  enum:
+                                  - - ALL
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            privileged:
+                              description: Always false.
+                              enum:
+                              - false
+                              type: boolean
+                            allowPrivilegeEscalation:
+                              description: Always false.
+                              enum:
+                              - false
+                              type: boolean
+                            runAsNonRoot:
+                              description: Always true.
+                              enum:
+                              - true
+                              type: boolean
+                            seccompProfile:
+                              description: The filter of system calls.
+                              properties:
+                                type:
+                                  description: Always RuntimeDefault.
+                                  enum:
+                                  - RuntimeDefault
+                                  type: string
+                              type: object
+                          type: object
+                        restartPolicy:
+                          description: Always for an init container that keeps running
+                            beside the others.
+                          enum:
+                          - Always
+                          type: string
+                        startupProbe:
+                          description: The check that it has started.
+                          properties:
+                            httpGet:
+                              description: A request that has to succeed.
+                              properties:
+                                port:
+                                  description: The number of the port.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                path:
+                                  description: The path; default /.
+                                  type: string
+                                scheme:
+                                  description: How to connect; default HTTP.
+                                  enum:
+                                  - HTTP
+                                  - HTTPS
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            tcpSocket:
+                              description: A port that has to be open.
+                              properties:
+                                port:
+                                  description: The number of a port that has to be
+                                    open.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                              type: object
+                            exec:
+                              description: A command that has to succeed.
+                              properties:
+                                command:
+                                  description: A program that has to succeed, with
+                                    its arguments.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            initialDelaySeconds:
+                              description: The time before the first check; default
+                                0.
+                              format: int32
+                              type: integer
+                            periodSeconds:
+                              description: The time between checks; default 10.
+                              format: int32
+                              type: integer
+                            timeoutSeconds:
+                              description: How long a check may take; default 1.
+                              format: int32
+                              type: integer
+                            failureThreshold:
+                              description: How many checks in a row have to fail;
+                                default 3.
+                              format: int32
+                              type: integer
+                          type: object
+                        readinessProbe:
+                          description: The check that it is ready.
+                          properties:
+                            httpGet:
+                              description: A request that has to succeed.
+                              properties:
+                                port:
+                                  description: The number of the port.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                path:
+                                  description: The path; default /.
+                                  type: string
+                                scheme:
+                                  description: How to connect; default HTTP.
+                                  enum:
+                                  - HTTP
+                                  - HTTPS
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            tcpSocket:
+                              description: A port that has to be open.
+                              properties:
+                                port:
+                                  description: The number of a port that has to be
+                                    open.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                              type: object
+                            exec:
+                              description: A command that has to succeed.
+                              properties:
+                                command:
+                                  description: A program that has to succeed, with
+                                    its arguments.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            initialDelaySeconds:
+                              description: The time before the first check; default
+                                0.
+                              format: int32
+                              type: integer
+                            periodSeconds:
+                              description: The time between checks; default 10.
+                              format: int32
+                              type: integer
+                            timeoutSeconds:
+                              description: How long a check may take; default 1.
+                              format: int32
+                              type: integer
+                            failureThreshold:
+                              description: How many checks in a row have to fail;
+                                default 3.
+                              format: int32
+                              type: integer
+                          type: object
+                        livenessProbe:
+                          description: The check that it need not be restarted.
+                          properties:
+                            httpGet:
+                              description: A request that has to succeed.
+                              properties:
+                                port:
+                                  description: The number of the port.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                path:
+                                  description: The path; default /.
+                                  type: string
+                                scheme:
+                                  description: How to connect; default HTTP.
+                                  enum:
+                                  - HTTP
+                                  - HTTPS
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            tcpSocket:
+                              description: A port that has to be open.
+                              properties:
+                                port:
+                                  description: The number of a port that has to be
+                                    open.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                              type: object
+                            exec:
+                              description: A command that has to succeed.
+                              properties:
+                                command:
+                                  description: A program that has to succeed, with
+                                    its arguments.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            initialDelaySeconds:
+                              description: The time before the first check; default
+                                0.
+                              format: int32
+                              type: integer
+                            periodSeconds:
+                              description: The time between checks; default 10.
+                              format: int32
+                              type: integer
+                            timeoutSeconds:
+                              description: How long a check may take; default 1.
+                              format: int32
+                              type: integer
+                            failureThreshold:
+                              description: How many checks in a row have to fail;
+                                default 3.
+                              format: int32
+                              type: integer
+                          type: object
+                      required:
+                      - name
+                      - image
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  additionalInitContainers:
+                    description: Containers of your own that start before the programs;
+                      not on the local backend.
+                    items:
+                      description: A container of your own.
+                      properties:
+                        name:
+                          description: Its name, unique in the pod.
+                          maxLength: 63
+                          pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                          type: string
+                        image:
+                          description: The whole name of the image.
+                          type: string
+                        imagePullPolicy:
+                          description: When nodes fetch the image; default as in Kubernetes.
+                          enum:
+                          - Always
+                          - IfNotPresent
+                          - Never
+                          type: string
+                        command:
+                          description: The program; default the entrypoint of the
+                            image.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        args:
+                          description: Its arguments; no secrets.
+                          items:
+                            type: string
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        workingDir:
+                          description: Its working directory; default that of the
+                            image.
+                          type: string
+                        env:
+                          description: Environment variables.
+                          items:
+                            description: An environment variable.
+                            properties:
+                              name:
+                                description: Its name.
+                                type: string
+                              value:
+                                description: Its value; no secrets.
+                                type: string
+                              valueFrom:
+                                description: Where its value comes from.
+                                properties:
+                                  fieldRef:
+                                    description: A field of the pod.
+                                    properties:
+                                      fieldPath:
+                                        description: A field of the pod, for example
+                                          metadata.name.
+                                        type: string
+                                      apiVersion:
+                                        description: Always v1.
+                                        enum:
+                                        - v1
+                                        type: string
+                                    type: object
+                                  configMapKeyRef:
+                                    description: An entry of a ConfigMap.
+                                    properties:
+                                      name:
+                                        description: The name of the object.
+                                        maxLength: 253
+                                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                        type: string
+                                      key:
+                                        description: The key of the entry.
+                                        type: string
+                                    required:
+                                    - name
+                                    - key
+                                    type: object
+                                  secretKeyRef:
+                                    description: An entry of a Secret of type hcp.io/containers.
+                                    properties:
+                                      name:
+                                        description: The name of the object.
+                                        maxLength: 253
+                                        pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                        type: string
+                                      key:
+                                        description: The key of the entry.
+                                        type: string
+                                    required:
+                                    - name
+                                    - key
+                                    type: object
+                                type: object
+                            required:
+                            - name
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        envFrom:
+                          description: Objects whose entries become environment variables.
+                          items:
+                            description: An object whose entries become environment
+                              variables.
+                            properties:
+                              prefix:
+                                description: What is put before each name; default
+                                  nothing.
+                                type: string
+                              configMapRef:
+                                description: A ConfigMap.
+                                properties:
+                                  name:
+                                    description: The name of a ConfigMap.
+                                    maxLength: 253
+                                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                type: object
+                              secretRef:
+                                description: A Secret.
+                                properties:
+                                  name:
+                                    description: The name of a Secret of type hcp.io/containers.
+                                    maxLength: 253
+                                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                type: object
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        ports:
+                          description: The ports at which it listens.
+                          items:
+                            description: A port at which it listens.
+                            properties:
+                              containerPort:
+                                description: Its number.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              name:
+                                description: Its name, unique in the pod.
+                                type: string
+                              protocol:
+                                description: Its protocol; default TCP.
+                                enum:
+                                - TCP
+                                - UDP
+                                - SCTP
+                                type: string
+                            required:
+                            - containerPort
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        resources:
+                          description: Requests and limits; default small requests.
+                          properties:
+                            requests:
+                              description: What is kept for it; chosen at creation
+                                if unset.
+                              properties:
+                                cpu:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Processors, for example 250m.
+                                  maxLength: 30
+                                  maximum: 999999
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                  x-kubernetes-int-or-string: true
+                                memory:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Memory, for example 512Mi.
+                                  exclusiveMaximum: true
+                                  maxLength: 30
+                                  maximum: 1000000000000000000
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                            limits:
+                              description: What it cannot exceed; default nothing.
+                              properties:
+                                cpu:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Processors, for example 250m.
+                                  maxLength: 30
+                                  maximum: 999999
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                  x-kubernetes-int-or-string: true
+                                memory:
+                                  anyOf:
+                                  - type: integer
+                                  - type: string
+                                  description: Memory, for example 512Mi.
+                                  exclusiveMaximum: true
+                                  maxLength: 30
+                                  maximum: 1000000000000000000
+                                  minimum: 0
+                                  pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                  x-kubernetes-int-or-string: true
+                              type: object
+                          type: object
+                        volumeMounts:
+                          description: Where it sees additionalVolumes.
+                          items:
+                            description: Where a volume is mounted.
+                            properties:
+                              name:
+                                description: The name of one of additionalVolumes.
+                                type: string
+                              mountPath:
+                                description: The absolute path in the container.
+                                type: string
+                              subPath:
+                                description: A path within the volume; default its
+                                  root.
+                                type: string
+                              readOnly:
+                                description: Whether writing is refused; default false.
+                                type: boolean
+                            required:
+                            - name
+                            - mountPath
+                            type: object
+                          type: array
+                          x-kubernetes-list-type: atomic
+                        securityContext:
+                          description: Its user and rights.
+                          properties:
+                            runAsUser:
+                              description: The user, not 0; default that of the pod.
+                              format: int64
+                              type: integer
+                            runAsGroup:
+                              description: The group; default that of the pod.
+                              format: int64
+                              type: integer
+                            readOnlyRootFilesystem:
+                              description: Whether the image's files are read-only;
+                                default true.
+                              type: boolean
+                            capabilities:
+                              description: Capabilities of Linux.
+                              properties:
+                                add:
+                                  description: 'The capabilities that it keeps: NET_BIND_SERVICE,
+                                    or none.'
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                drop:
+                                  description: Always [ALL].
+                                  enum:
+                                  - - ALL
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            privileged:
+                              description: Always false.
+                              enum:
+                              - false
+                              type: boolean
+                            allowPrivilegeEscalation:
+                              description: Always false.
+                              enum:
+                              - false
+                              type: boolean
+                            runAsNonRoot:
+                              description: Always true.
+                              enum:
+                              - true
+                              type: boolean
+                            seccompProfile:
+                              description: The filter of system calls.
+                              properties:
+                                type:
+                                  description: Always RuntimeDefault.
+                                  enum:
+                                  - RuntimeDefault
+                                  type: string
+                              type: object
+                          type: object
+                        restartPolicy:
+                          description: Always for an init container that keeps running
+                            beside the others.
+                          enum:
+                          - Always
+                          type: string
+                        startupProbe:
+                          description: The check that it has started.
+                          properties:
+                            httpGet:
+                              description: A request that has to succeed.
+                              properties:
+                                port:
+                                  description: The number of the port.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                path:
+                                  description: The path; default /.
+                                  type: string
+                                scheme:
+                                  description: How to connect; default HTTP.
+                                  enum:
+                                  - HTTP
+                                  - HTTPS
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            tcpSocket:
+                              description: A port that has to be open.
+                              properties:
+                                port:
+                                  description: The number of a port that has to be
+                                    open.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                              type: object
+                            exec:
+                              description: A command that has to succeed.
+                              properties:
+                                command:
+                                  description: A program that has to succeed, with
+                                    its arguments.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            initialDelaySeconds:
+                              description: The time before the first check; default
+                                0.
+                              format: int32
+                              type: integer
+                            periodSeconds:
+                              description: The time between checks; default 10.
+                              format: int32
+                              type: integer
+                            timeoutSeconds:
+                              description: How long a check may take; default 1.
+                              format: int32
+                              type: integer
+                            failureThreshold:
+                              description: How many checks in a row have to fail;
+                                default 3.
+                              format: int32
+                              type: integer
+                          type: object
+                        readinessProbe:
+                          description: The check that it is ready.
+                          properties:
+                            httpGet:
+                              description: A request that has to succeed.
+                              properties:
+                                port:
+                                  description: The number of the port.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                path:
+                                  description: The path; default /.
+                                  type: string
+                                scheme:
+                                  description: How to connect; default HTTP.
+                                  enum:
+                                  - HTTP
+                                  - HTTPS
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            tcpSocket:
+                              description: A port that has to be open.
+                              properties:
+                                port:
+                                  description: The number of a port that has to be
+                                    open.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                              type: object
+                            exec:
+                              description: A command that has to succeed.
+                              properties:
+                                command:
+                                  description: A program that has to succeed, with
+                                    its arguments.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            initialDelaySeconds:
+                              description: The time before the first check; default
+                                0.
+                              format: int32
+                              type: integer
+                            periodSeconds:
+                              description: The time between checks; default 10.
+                              format: int32
+                              type: integer
+                            timeoutSeconds:
+                              description: How long a check may take; default 1.
+                              format: int32
+                              type: integer
+                            failureThreshold:
+                              description: How many checks in a row have to fail;
+                                default 3.
+                              format: int32
+                              type: integer
+                          type: object
+                        livenessProbe:
+                          description: The check that it need not be restarted.
+                          properties:
+                            httpGet:
+                              description: A request that has to succeed.
+                              properties:
+                                port:
+                                  description: The number of the port.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                                path:
+                                  description: The path; default /.
+                                  type: string
+                                scheme:
+                                  description: How to connect; default HTTP.
+                                  enum:
+                                  - HTTP
+                                  - HTTPS
+                                  type: string
+                              required:
+                              - port
+                              type: object
+                            tcpSocket:
+                              description: A port that has to be open.
+                              properties:
+                                port:
+                                  description: The number of a port that has to be
+                                    open.
+                                  format: int32
+                                  maximum: 65535
+                                  minimum: 1
+                                  type: integer
+                              type: object
+                            exec:
+                              description: A command that has to succeed.
+                              properties:
+                                command:
+                                  description: A program that has to succeed, with
+                                    its arguments.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            initialDelaySeconds:
+                              description: The time before the first check; default
+                                0.
+                              format: int32
+                              type: integer
+                            periodSeconds:
+                              description: The time between checks; default 10.
+                              format: int32
+                              type: integer
+                            timeoutSeconds:
+                              description: How long a check may take; default 1.
+                              format: int32
+                              type: integer
+                            failureThreshold:
+                              description: How many checks in a row have to fail;
+                                default 3.
+                              format: int32
+                              type: integer
+                          type: object
+                      required:
+                      - name
+                      - image
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  additionalVolumes:
+                    description: Volumes of your own in each pod; not on the local
+                      backend.
+                    items:
+                      description: A volume with one source.
+                      properties:
+                        name:
+                          description: The name by which it is mounted.
+                          maxLength: 63
+                          pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                          type: string
+                        configMap:
+                          description: A ConfigMap as its source.
+                          properties:
+                            name:
+                              description: The name of the ConfigMap.
+                              maxLength: 253
+                              pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                              type: string
+                            items:
+                              description: The entries to use; default all, named
+                                by their keys.
+                              items:
+                                description: An entry as a file.
+                                properties:
+                                  key:
+                                    description: The key of the entry.
+                                    type: string
+                                  path:
+                                    description: The path of the file within the volume.
+                                    type: string
+                                required:
+                                - key
+                                - path
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            defaultMode:
+                              description: 'The permissions of the files: 0 to 511;
+                                default 420, which is octal 644.'
+                              format: int32
+                              maximum: 511
+                              minimum: 0
+                              type: integer
+                            optional:
+                              description: Whether pods start without it; default
+                                false.
+                              type: boolean
+                          required:
+                          - name
+                          type: object
+                        secret:
+                          description: A Secret as its source.
+                          properties:
+                            secretName:
+                              description: The name of a Secret of type hcp.io/containers.
+                              maxLength: 253
+                              pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                              type: string
+                            items:
+                              description: The entries to use; default all, named
+                                by their keys.
+                              items:
+                                description: An entry as a file.
+                                properties:
+                                  key:
+                                    description: The key of the entry.
+                                    type: string
+                                  path:
+                                    description: The path of the file within the volume.
+                                    type: string
+                                required:
+                                - key
+                                - path
+                                type: object
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            defaultMode:
+                              description: 'The permissions of the files: 0 to 511;
+                                default 420, which is octal 644.'
+                              format: int32
+                              maximum: 511
+                              minimum: 0
+                              type: integer
+                            optional:
+                              description: Always false.
+                              enum:
+                              - false
+                              type: boolean
+                          required:
+                          - secretName
+                          type: object
+                        emptyDir:
+                          description: An empty directory as its source.
+                          properties:
+                            medium:
+                              description: Memory for a directory in memory; default
+                                the disk of the node.
+                              enum:
+                              - Memory
+                              type: string
+                            sizeLimit:
+                              anyOf:
+                              - type: integer
+                              - type: string
+                              description: How much it may hold; default any amount.
+                              exclusiveMaximum: true
+                              maxLength: 30
+                              maximum: 1000000000000000000
+                              minimum: 0
+                              pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                              x-kubernetes-int-or-string: true
+                          type: object
+                      required:
+                      - name
+                      type: object
+                    maxItems: 32
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  deploymentLabels:
+                    additionalProperties:
+                      type: string
+                    description: More labels of the Deployment, not of its pods; not
+                      on the local backend.
+                    type: object
+                  deploymentAnnotations:
+                    additionalProperties:
+                      type: string
+                    description: More annotations of the Deployment, not of its pods;
+                      not on the local backend.
+                    type: object
                   pods:
                     description: Where the pods run, and what is written on them;
                       they are spread over nodes without being told.
@@ -586,6 +1809,778 @@ spec:
                           type: object
                         type: array
                         x-kubernetes-list-type: atomic
+                      affinity:
+                        description: Where they are scheduled, by the labels of nodes
+                          and of other pods.
+                        properties:
+                          nodeAffinity:
+                            description: The nodes to run on.
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: What a node has to be.
+                                properties:
+                                  nodeSelectorTerms:
+                                    description: Terms of which a node has to match
+                                      one.
+                                    items:
+                                      description: Nodes that meet all requirements.
+                                      properties:
+                                        matchExpressions:
+                                          description: Requirements of the node's
+                                            labels.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchFields:
+                                          description: Requirements of the node's
+                                            field metadata.name.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                type: object
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that a node should match.
+                                items:
+                                  description: Nodes that are preferred.
+                                  properties:
+                                    weight:
+                                      description: 'How much it counts: 1 to 100.'
+                                      format: int32
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                    preference:
+                                      description: The nodes.
+                                      properties:
+                                        matchExpressions:
+                                          description: Requirements of the node's
+                                            labels.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchFields:
+                                          description: Requirements of the node's
+                                            field metadata.name.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                  required:
+                                  - weight
+                                  - preference
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                          podAffinity:
+                            description: The pods to run beside.
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that all have to be met.
+                                items:
+                                  description: The domains in which certain pods run.
+                                  properties:
+                                    topologyKey:
+                                      description: The label of nodes whose values
+                                        are the domains.
+                                      type: string
+                                    labelSelector:
+                                      description: 'The pods; unset: none.'
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels with the values that
+                                            they must have.
+                                          type: object
+                                        matchExpressions:
+                                          description: More requirements.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    namespaces:
+                                      description: Their namespaces; without these
+                                        and namespaceSelector, the tenant's.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      description: More namespaces, by their labels.
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels with the values that
+                                            they must have.
+                                          type: object
+                                        matchExpressions:
+                                          description: More requirements.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    matchLabelKeys:
+                                      description: Labels in which they equal the
+                                        pod that is scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      description: Labels in which they differ from
+                                        the pod that is scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that should be met.
+                                items:
+                                  description: Domains that are preferred or avoided.
+                                  properties:
+                                    weight:
+                                      description: 'How much it counts: 1 to 100.'
+                                      format: int32
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                    podAffinityTerm:
+                                      description: The domains.
+                                      properties:
+                                        topologyKey:
+                                          description: The label of nodes whose values
+                                            are the domains.
+                                          type: string
+                                        labelSelector:
+                                          description: 'The pods; unset: none.'
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        namespaces:
+                                          description: Their namespaces; without these
+                                            and namespaceSelector, the tenant's.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        namespaceSelector:
+                                          description: More namespaces, by their labels.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        matchLabelKeys:
+                                          description: Labels in which they equal
+                                            the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        mismatchLabelKeys:
+                                          description: Labels in which they differ
+                                            from the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                  required:
+                                  - weight
+                                  - podAffinityTerm
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                          podAntiAffinity:
+                            description: The pods to keep away from.
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that all have to be met.
+                                items:
+                                  description: The domains in which certain pods run.
+                                  properties:
+                                    topologyKey:
+                                      description: The label of nodes whose values
+                                        are the domains.
+                                      type: string
+                                    labelSelector:
+                                      description: 'The pods; unset: none.'
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels with the values that
+                                            they must have.
+                                          type: object
+                                        matchExpressions:
+                                          description: More requirements.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    namespaces:
+                                      description: Their namespaces; without these
+                                        and namespaceSelector, the tenant's.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      description: More namespaces, by their labels.
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels with the values that
+                                            they must have.
+                                          type: object
+                                        matchExpressions:
+                                          description: More requirements.
+                                          items:
+                                            description: What a label has to be.
+                                            properties:
+                                              key:
+                                                description: The key of the label.
+                                                type: string
+                                              operator:
+                                                description: How it is compared.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: What it is compared with;
+                                                  none with Exists and DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    matchLabelKeys:
+                                      description: Labels in which they equal the
+                                        pod that is scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      description: Labels in which they differ from
+                                        the pod that is scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that should be met.
+                                items:
+                                  description: Domains that are preferred or avoided.
+                                  properties:
+                                    weight:
+                                      description: 'How much it counts: 1 to 100.'
+                                      format: int32
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                    podAffinityTerm:
+                                      description: The domains.
+                                      properties:
+                                        topologyKey:
+                                          description: The label of nodes whose values
+                                            are the domains.
+                                          type: string
+                                        labelSelector:
+                                          description: 'The pods; unset: none.'
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        namespaces:
+                                          description: Their namespaces; without these
+                                            and namespaceSelector, the tenant's.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        namespaceSelector:
+                                          description: More namespaces, by their labels.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        matchLabelKeys:
+                                          description: Labels in which they equal
+                                            the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        mismatchLabelKeys:
+                                          description: Labels in which they differ
+                                            from the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                  required:
+                                  - weight
+                                  - podAffinityTerm
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                        type: object
+                      topologySpreadConstraints:
+                        description: How they are spread; each replaces the default
+                          constraint with its topologyKey.
+                        items:
+                          description: How evenly pods are spread.
+                          properties:
+                            maxSkew:
+                              description: 'By how many pods domains may differ: 1
+                                or more.'
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            topologyKey:
+                              description: The label of nodes whose values are the
+                                domains.
+                              type: string
+                            whenUnsatisfiable:
+                              description: What becomes of a pod that cannot meet
+                                it.
+                              enum:
+                              - DoNotSchedule
+                              - ScheduleAnyway
+                              type: string
+                            labelSelector:
+                              description: 'The pods that count; unset: those that
+                                are described here.'
+                              properties:
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: Labels with the values that they must
+                                    have.
+                                  type: object
+                                matchExpressions:
+                                  description: More requirements.
+                                  items:
+                                    description: What a label has to be.
+                                    properties:
+                                      key:
+                                        description: The key of the label.
+                                        type: string
+                                      operator:
+                                        description: How it is compared.
+                                        enum:
+                                        - In
+                                        - NotIn
+                                        - Exists
+                                        - DoesNotExist
+                                        - Gt
+                                        - Lt
+                                        type: string
+                                      values:
+                                        description: What it is compared with; none
+                                          with Exists and DoesNotExist.
+                                        items:
+                                          type: string
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            minDomains:
+                              description: How many domains are expected; only with
+                                DoNotSchedule.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            matchLabelKeys:
+                              description: Labels in which the pods that count equal
+                                the one that is scheduled.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nodeAffinityPolicy:
+                              description: Whether node selector and node affinity
+                                limit the nodes that count; default Honor.
+                              enum:
+                              - Honor
+                              - Ignore
+                              type: string
+                            nodeTaintsPolicy:
+                              description: Whether taints limit the nodes that count;
+                                default Ignore.
+                              enum:
+                              - Honor
+                              - Ignore
+                              type: string
+                          required:
+                          - maxSkew
+                          - topologyKey
+                          - whenUnsatisfiable
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                       priorityClassName:
                         description: A PriorityClass of this cluster.
                         type: string
@@ -624,6 +2619,27 @@ spec:
                         - IfNotPresent
                         - Never
                         type: string
+                      images:
+                        additionalProperties:
+                          description: Another name for an image.
+                          properties:
+                            repository:
+                              description: The whole name without a tag, for example
+                                registry.example.com/k8s/apiserver; default the usual
+                                one in the registry.
+                              type: string
+                            tagSuffix:
+                              description: What follows the version in the tag, for
+                                example -fips; default nothing.
+                              type: string
+                            tag:
+                              description: The whole tag; only for images whose version
+                                hcp does not rely on.
+                              type: string
+                          type: object
+                        description: Other names for images, by their usual names
+                          without registry and tag, such as kube-apiserver or coredns/coredns.
+                        type: object
                       imageDigests:
                         additionalProperties:
                           maxLength: 71
@@ -689,6 +2705,35 @@ spec:
                           type: string
                         type: array
                         x-kubernetes-list-type: set
+                    type: object
+                  kubelet:
+                    description: The configuration of kubelets, and how API servers
+                      reach them.
+                    properties:
+                      cgroupDriver:
+                        description: How kubelets manage control groups; default systemd.
+                        enum:
+                        - systemd
+                        - cgroupfs
+                        type: string
+                      preferredAddressTypes:
+                        description: Which address of a node API servers use, in this
+                          order; default InternalIP, ExternalIP, Hostname.
+                        items:
+                          enum:
+                          - InternalIP
+                          - ExternalIP
+                          - Hostname
+                          - InternalDNS
+                          - ExternalDNS
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      configuration:
+                        description: Other fields of KubeletConfiguration, merged
+                          into kubeadm's defaults; those that hcp sets are refused.
+                        type: object
+                        x-kubernetes-preserve-unknown-fields: true
                     type: object
                   authentication:
                     description: Who else can tell who a user is.
@@ -1489,6 +3534,794 @@ spec:
                               type: object
                             type: array
                             x-kubernetes-list-type: atomic
+                          affinity:
+                            description: Where they are scheduled, by the labels of
+                              nodes and of other pods.
+                            properties:
+                              nodeAffinity:
+                                description: The nodes to run on.
+                                properties:
+                                  requiredDuringSchedulingIgnoredDuringExecution:
+                                    description: What a node has to be.
+                                    properties:
+                                      nodeSelectorTerms:
+                                        description: Terms of which a node has to
+                                          match one.
+                                        items:
+                                          description: Nodes that meet all requirements.
+                                          properties:
+                                            matchExpressions:
+                                              description: Requirements of the node's
+                                                labels.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                            matchFields:
+                                              description: Requirements of the node's
+                                                field metadata.name.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    type: object
+                                  preferredDuringSchedulingIgnoredDuringExecution:
+                                    description: Terms that a node should match.
+                                    items:
+                                      description: Nodes that are preferred.
+                                      properties:
+                                        weight:
+                                          description: 'How much it counts: 1 to 100.'
+                                          format: int32
+                                          maximum: 100
+                                          minimum: 1
+                                          type: integer
+                                        preference:
+                                          description: The nodes.
+                                          properties:
+                                            matchExpressions:
+                                              description: Requirements of the node's
+                                                labels.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                            matchFields:
+                                              description: Requirements of the node's
+                                                field metadata.name.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                      required:
+                                      - weight
+                                      - preference
+                                      type: object
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                type: object
+                              podAffinity:
+                                description: The pods to run beside.
+                                properties:
+                                  requiredDuringSchedulingIgnoredDuringExecution:
+                                    description: Terms that all have to be met.
+                                    items:
+                                      description: The domains in which certain pods
+                                        run.
+                                      properties:
+                                        topologyKey:
+                                          description: The label of nodes whose values
+                                            are the domains.
+                                          type: string
+                                        labelSelector:
+                                          description: 'The pods; unset: none.'
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        namespaces:
+                                          description: Their namespaces; without these
+                                            and namespaceSelector, the tenant's.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        namespaceSelector:
+                                          description: More namespaces, by their labels.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        matchLabelKeys:
+                                          description: Labels in which they equal
+                                            the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        mismatchLabelKeys:
+                                          description: Labels in which they differ
+                                            from the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  preferredDuringSchedulingIgnoredDuringExecution:
+                                    description: Terms that should be met.
+                                    items:
+                                      description: Domains that are preferred or avoided.
+                                      properties:
+                                        weight:
+                                          description: 'How much it counts: 1 to 100.'
+                                          format: int32
+                                          maximum: 100
+                                          minimum: 1
+                                          type: integer
+                                        podAffinityTerm:
+                                          description: The domains.
+                                          properties:
+                                            topologyKey:
+                                              description: The label of nodes whose
+                                                values are the domains.
+                                              type: string
+                                            labelSelector:
+                                              description: 'The pods; unset: none.'
+                                              properties:
+                                                matchLabels:
+                                                  additionalProperties:
+                                                    type: string
+                                                  description: Labels with the values
+                                                    that they must have.
+                                                  type: object
+                                                matchExpressions:
+                                                  description: More requirements.
+                                                  items:
+                                                    description: What a label has
+                                                      to be.
+                                                    properties:
+                                                      key:
+                                                        description: The key of the
+                                                          label.
+                                                        type: string
+                                                      operator:
+                                                        description: How it is compared.
+                                                        enum:
+                                                        - In
+                                                        - NotIn
+                                                        - Exists
+                                                        - DoesNotExist
+                                                        - Gt
+                                                        - Lt
+                                                        type: string
+                                                      values:
+                                                        description: What it is compared
+                                                          with; none with Exists and
+                                                          DoesNotExist.
+                                                        items:
+                                                          type: string
+                                                        type: array
+                                                        x-kubernetes-list-type: atomic
+                                                    required:
+                                                    - key
+                                                    - operator
+                                                    type: object
+                                                  type: array
+                                                  x-kubernetes-list-type: atomic
+                                              type: object
+                                            namespaces:
+                                              description: Their namespaces; without
+                                                these and namespaceSelector, the tenant's.
+                                              items:
+                                                type: string
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                            namespaceSelector:
+                                              description: More namespaces, by their
+                                                labels.
+                                              properties:
+                                                matchLabels:
+                                                  additionalProperties:
+                                                    type: string
+                                                  description: Labels with the values
+                                                    that they must have.
+                                                  type: object
+                                                matchExpressions:
+                                                  description: More requirements.
+                                                  items:
+                                                    description: What a label has
+                                                      to be.
+                                                    properties:
+                                                      key:
+                                                        description: The key of the
+                                                          label.
+                                                        type: string
+                                                      operator:
+                                                        description: How it is compared.
+                                                        enum:
+                                                        - In
+                                                        - NotIn
+                                                        - Exists
+                                                        - DoesNotExist
+                                                        - Gt
+                                                        - Lt
+                                                        type: string
+                                                      values:
+                                                        description: What it is compared
+                                                          with; none with Exists and
+                                                          DoesNotExist.
+                                                        items:
+                                                          type: string
+                                                        type: array
+                                                        x-kubernetes-list-type: atomic
+                                                    required:
+                                                    - key
+                                                    - operator
+                                                    type: object
+                                                  type: array
+                                                  x-kubernetes-list-type: atomic
+                                              type: object
+                                            matchLabelKeys:
+                                              description: Labels in which they equal
+                                                the pod that is scheduled.
+                                              items:
+                                                type: string
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                            mismatchLabelKeys:
+                                              description: Labels in which they differ
+                                                from the pod that is scheduled.
+                                              items:
+                                                type: string
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          required:
+                                          - topologyKey
+                                          type: object
+                                      required:
+                                      - weight
+                                      - podAffinityTerm
+                                      type: object
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                type: object
+                              podAntiAffinity:
+                                description: The pods to keep away from.
+                                properties:
+                                  requiredDuringSchedulingIgnoredDuringExecution:
+                                    description: Terms that all have to be met.
+                                    items:
+                                      description: The domains in which certain pods
+                                        run.
+                                      properties:
+                                        topologyKey:
+                                          description: The label of nodes whose values
+                                            are the domains.
+                                          type: string
+                                        labelSelector:
+                                          description: 'The pods; unset: none.'
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        namespaces:
+                                          description: Their namespaces; without these
+                                            and namespaceSelector, the tenant's.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        namespaceSelector:
+                                          description: More namespaces, by their labels.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels with the values
+                                                that they must have.
+                                              type: object
+                                            matchExpressions:
+                                              description: More requirements.
+                                              items:
+                                                description: What a label has to be.
+                                                properties:
+                                                  key:
+                                                    description: The key of the label.
+                                                    type: string
+                                                  operator:
+                                                    description: How it is compared.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: What it is compared
+                                                      with; none with Exists and DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        matchLabelKeys:
+                                          description: Labels in which they equal
+                                            the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        mismatchLabelKeys:
+                                          description: Labels in which they differ
+                                            from the pod that is scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                  preferredDuringSchedulingIgnoredDuringExecution:
+                                    description: Terms that should be met.
+                                    items:
+                                      description: Domains that are preferred or avoided.
+                                      properties:
+                                        weight:
+                                          description: 'How much it counts: 1 to 100.'
+                                          format: int32
+                                          maximum: 100
+                                          minimum: 1
+                                          type: integer
+                                        podAffinityTerm:
+                                          description: The domains.
+                                          properties:
+                                            topologyKey:
+                                              description: The label of nodes whose
+                                                values are the domains.
+                                              type: string
+                                            labelSelector:
+                                              description: 'The pods; unset: none.'
+                                              properties:
+                                                matchLabels:
+                                                  additionalProperties:
+                                                    type: string
+                                                  description: Labels with the values
+                                                    that they must have.
+                                                  type: object
+                                                matchExpressions:
+                                                  description: More requirements.
+                                                  items:
+                                                    description: What a label has
+                                                      to be.
+                                                    properties:
+                                                      key:
+                                                        description: The key of the
+                                                          label.
+                                                        type: string
+                                                      operator:
+                                                        description: How it is compared.
+                                                        enum:
+                                                        - In
+                                                        - NotIn
+                                                        - Exists
+                                                        - DoesNotExist
+                                                        - Gt
+                                                        - Lt
+                                                        type: string
+                                                      values:
+                                                        description: What it is compared
+                                                          with; none with Exists and
+                                                          DoesNotExist.
+                                                        items:
+                                                          type: string
+                                                        type: array
+                                                        x-kubernetes-list-type: atomic
+                                                    required:
+                                                    - key
+                                                    - operator
+                                                    type: object
+                                                  type: array
+                                                  x-kubernetes-list-type: atomic
+                                              type: object
+                                            namespaces:
+                                              description: Their namespaces; without
+                                                these and namespaceSelector, the tenant's.
+                                              items:
+                                                type: string
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                            namespaceSelector:
+                                              description: More namespaces, by their
+                                                labels.
+                                              properties:
+                                                matchLabels:
+                                                  additionalProperties:
+                                                    type: string
+                                                  description: Labels with the values
+                                                    that they must have.
+                                                  type: object
+                                                matchExpressions:
+                                                  description: More requirements.
+                                                  items:
+                                                    description: What a label has
+                                                      to be.
+                                                    properties:
+                                                      key:
+                                                        description: The key of the
+                                                          label.
+                                                        type: string
+                                                      operator:
+                                                        description: How it is compared.
+                                                        enum:
+                                                        - In
+                                                        - NotIn
+                                                        - Exists
+                                                        - DoesNotExist
+                                                        - Gt
+                                                        - Lt
+                                                        type: string
+                                                      values:
+                                                        description: What it is compared
+                                                          with; none with Exists and
+                                                          DoesNotExist.
+                                                        items:
+                                                          type: string
+                                                        type: array
+                                                        x-kubernetes-list-type: atomic
+                                                    required:
+                                                    - key
+                                                    - operator
+                                                    type: object
+                                                  type: array
+                                                  x-kubernetes-list-type: atomic
+                                              type: object
+                                            matchLabelKeys:
+                                              description: Labels in which they equal
+                                                the pod that is scheduled.
+                                              items:
+                                                type: string
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                            mismatchLabelKeys:
+                                              description: Labels in which they differ
+                                                from the pod that is scheduled.
+                                              items:
+                                                type: string
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          required:
+                                          - topologyKey
+                                          type: object
+                                      required:
+                                      - weight
+                                      - podAffinityTerm
+                                      type: object
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                type: object
+                            type: object
+                          topologySpreadConstraints:
+                            description: How they are spread; each replaces the default
+                              constraint with its topologyKey.
+                            items:
+                              description: How evenly pods are spread.
+                              properties:
+                                maxSkew:
+                                  description: 'By how many pods domains may differ:
+                                    1 or more.'
+                                  format: int32
+                                  minimum: 1
+                                  type: integer
+                                topologyKey:
+                                  description: The label of nodes whose values are
+                                    the domains.
+                                  type: string
+                                whenUnsatisfiable:
+                                  description: What becomes of a pod that cannot meet
+                                    it.
+                                  enum:
+                                  - DoNotSchedule
+                                  - ScheduleAnyway
+                                  type: string
+                                labelSelector:
+                                  description: 'The pods that count; unset: those
+                                    that are described here.'
+                                  properties:
+                                    matchLabels:
+                                      additionalProperties:
+                                        type: string
+                                      description: Labels with the values that they
+                                        must have.
+                                      type: object
+                                    matchExpressions:
+                                      description: More requirements.
+                                      items:
+                                        description: What a label has to be.
+                                        properties:
+                                          key:
+                                            description: The key of the label.
+                                            type: string
+                                          operator:
+                                            description: How it is compared.
+                                            enum:
+                                            - In
+                                            - NotIn
+                                            - Exists
+                                            - DoesNotExist
+                                            - Gt
+                                            - Lt
+                                            type: string
+                                          values:
+                                            description: What it is compared with;
+                                              none with Exists and DoesNotExist.
+                                            items:
+                                              type: string
+                                            type: array
+                                            x-kubernetes-list-type: atomic
+                                        required:
+                                        - key
+                                        - operator
+                                        type: object
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  type: object
+                                minDomains:
+                                  description: How many domains are expected; only
+                                    with DoNotSchedule.
+                                  format: int32
+                                  minimum: 1
+                                  type: integer
+                                matchLabelKeys:
+                                  description: Labels in which the pods that count
+                                    equal the one that is scheduled.
+                                  items:
+                                    type: string
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                                nodeAffinityPolicy:
+                                  description: Whether node selector and node affinity
+                                    limit the nodes that count; default Honor.
+                                  enum:
+                                  - Honor
+                                  - Ignore
+                                  type: string
+                                nodeTaintsPolicy:
+                                  description: Whether taints limit the nodes that
+                                    count; default Ignore.
+                                  enum:
+                                  - Honor
+                                  - Ignore
+                                  type: string
+                              required:
+                              - maxSkew
+                              - topologyKey
+                              - whenUnsatisfiable
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
                           priorityClassName:
                             description: A PriorityClass of this cluster.
                             type: string
@@ -1731,6 +4564,114 @@ spec:
                           type: string
                         description: Annotations of the tunnel's own Service; default
                           those of the API servers' that ask for no address.
+                        type: object
+                      agent:
+                        description: How the agents of the tunnel run on the nodes.
+                        properties:
+                          extraArgs:
+                            additionalProperties:
+                              type: string
+                            description: More flags of the agents, without the leading
+                              dashes; those that hcp needs are refused.
+                            type: object
+                          resources:
+                            description: Requests and limits; default small requests.
+                            properties:
+                              requests:
+                                description: What is kept for it; chosen at creation
+                                  if unset.
+                                properties:
+                                  cpu:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Processors, for example 250m.
+                                    maxLength: 30
+                                    maximum: 999999
+                                    minimum: 0
+                                    pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                    x-kubernetes-int-or-string: true
+                                  memory:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Memory, for example 512Mi.
+                                    exclusiveMaximum: true
+                                    maxLength: 30
+                                    maximum: 1000000000000000000
+                                    minimum: 0
+                                    pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                    x-kubernetes-int-or-string: true
+                                    x-kubernetes-validations:
+                                    - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                        < 0
+                                      message: write a number of bytes below 8192Pi
+                                type: object
+                              limits:
+                                description: What it cannot exceed; default nothing.
+                                properties:
+                                  cpu:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Processors, for example 250m.
+                                    maxLength: 30
+                                    maximum: 999999
+                                    minimum: 0
+                                    pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                                    x-kubernetes-int-or-string: true
+                                  memory:
+                                    anyOf:
+                                    - type: integer
+                                    - type: string
+                                    description: Memory, for example 512Mi.
+                                    exclusiveMaximum: true
+                                    maxLength: 30
+                                    maximum: 1000000000000000000
+                                    minimum: 0
+                                    pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                                    x-kubernetes-int-or-string: true
+                                    x-kubernetes-validations:
+                                    - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                        < 0
+                                      message: write a number of bytes below 8192Pi
+                                type: object
+                            type: object
+                          tolerations:
+                            description: The taints that agents tolerate; default
+                              all.
+                            items:
+                              description: A taint that does not matter.
+                              properties:
+                                key:
+                                  description: 'The key of the taint; unset: every
+                                    key, only with operator Exists.'
+                                  type: string
+                                operator:
+                                  description: How it is compared; default Equal.
+                                  enum:
+                                  - Equal
+                                  - Exists
+                                  type: string
+                                value:
+                                  description: The value of the taint; not with operator
+                                    Exists.
+                                  type: string
+                                effect:
+                                  description: Which effect; default each.
+                                  enum:
+                                  - NoSchedule
+                                  - PreferNoSchedule
+                                  - NoExecute
+                                  type: string
+                                tolerationSeconds:
+                                  description: For how long; default for ever; only
+                                    with effect NoExecute.
+                                  format: int64
+                                  type: integer
+                              type: object
+                            type: array
+                            x-kubernetes-list-type: atomic
                         type: object
                     type: object
                   manifests:
@@ -1999,7 +4940,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '8'
+    hcp.io/crd-revision: '9'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2481,7 +5422,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '8'
+    hcp.io/crd-revision: '9'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2598,7 +5539,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '8'
+    hcp.io/crd-revision: '9'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2806,7 +5747,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '8'
+    hcp.io/crd-revision: '9'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2913,7 +5854,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '8'
+    hcp.io/crd-revision: '9'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -3030,7 +5971,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '8'
+    hcp.io/crd-revision: '9'
 spec:
   group: hcp.io
   scope: Namespaced

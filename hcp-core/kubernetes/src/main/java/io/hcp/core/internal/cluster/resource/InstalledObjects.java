@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** All that the library needs in the under cluster once, beside all tenants. Pure. */
 public final class InstalledObjects {
     /** Rises with every change of these objects, so that an older library leaves a newer one's alone. */
-    public static final int REVISION = 8;
+    public static final int REVISION = 9;
 
     private InstalledObjects() {}
 
