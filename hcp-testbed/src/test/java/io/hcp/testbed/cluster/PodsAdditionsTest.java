@@ -85,6 +85,21 @@ class PodsAdditionsTest extends RemediedPods {
         assertThat(object(DEPLOYMENT).object("spec").toString()).doesNotContain(secret);
     }
 
+    /** An object without status counts as accepted by an earlier version. */
+    @Test
+    void privileges_inAnObjectAsFromABackup_areRefused() {
+        create(ACME);
+        TenantControlPlane greedy = withContainer(a -> a.securityContext(s -> s.addedCapabilities(List.of("NET_ADMIN")))
+                .addVolumeMount(m -> m.name("kube-apiserver-files").mountPath("/keys")));
+        Object containers = described(greedy).object("spec", "controlPlane").get("additionalContainers");
+        edit(OWN, own -> own.with(containers, "spec", "controlPlane", "additionalContainers"));
+        editStatus(own -> own.with(null, "status"));
+
+        assertThatThrownBy(this::reconcile).hasMessageContainingAll("PrivilegeForbidden", "VolumeUnknown");
+
+        assertThat(object(DEPLOYMENT).object("spec").toString()).doesNotContain("NET_ADMIN");
+    }
+
     @Test
     void variable_removedFromAContainer_replacesThePods() {
         TenantControlPlane one = withContainer(a -> a.addEnv(e -> e.name("A").value("a")));

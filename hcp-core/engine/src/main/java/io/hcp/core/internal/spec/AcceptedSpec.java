@@ -5,6 +5,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.spec.rules.Rule;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A description that a tenant was brought to, and so met the rules of that time. What it breaks now is a rule that came later.
@@ -13,6 +14,9 @@ import java.util.List;
  * @param renderRevision the rules by which the tenant was rendered
  */
 public record AcceptedSpec(TenantControlPlane spec, int renderRevision) {
+    /** No version has accepted these, and they keep additional containers from the node and from the keys. */
+    private static final Set<String> NEVER_ACCEPTED = Set.of("PrivilegeForbidden", "VolumeUnknown");
+
     /**
      * Takes the description of a record.
      *
@@ -29,6 +33,8 @@ public record AcceptedSpec(TenantControlPlane spec, int renderRevision) {
      */
     List<Problem> tolerated(TenantControlPlane wanted, List<Rule> backend) {
         boolean unchanged = renderRevision <= Blueprint.FIRST_VERSIONS_REVISION && wanted.equals(spec);
-        return SpecValidator.problems(unchanged ? wanted : spec, backend);
+        return SpecValidator.problems(unchanged ? wanted : spec, backend).stream()
+                .filter(problem -> !NEVER_ACCEPTED.contains(problem.code()))
+                .toList();
     }
 }
