@@ -20,6 +20,8 @@ public final class PodRules {
 
     private static final String OBJECT_NAME = "use the name of an object: lower-case letters, digits, hyphens and dots";
 
+    private static final String KAMAJI_TENANT = "kamaji.clastix.io/name";
+
     private PodRules() {}
 
     private static void pods(TenantControlPlane tenant, Problems problems) {
@@ -30,6 +32,13 @@ public final class PodRules {
     static void pods(String path, PodProfile pods, Problems problems) {
         labels(path + ".nodeSelector", pods.nodeSelector(), false, problems);
         labels(path + ".labels", pods.labels(), true, problems);
+        if (pods.labels().containsKey(KAMAJI_TENANT)) {
+            problems.add(
+                    "KeyReserved",
+                    path + ".labels[" + KAMAJI_TENANT + "]",
+                    KAMAJI_TENANT,
+                    "use another key: the Service of a tenant of Kamaji would send its requests to these pods");
+        }
         annotations(path + ".annotations", pods.annotations(), problems);
         pods.priorityClassName().ifPresent(name -> name(path + ".priorityClassName", name, problems));
         pods.runtimeClassName().ifPresent(name -> name(path + ".runtimeClassName", name, problems));
