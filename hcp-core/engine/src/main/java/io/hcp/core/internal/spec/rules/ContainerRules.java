@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,7 +42,7 @@ public final class ContainerRules {
     private static final Pattern PORT_NAME = Pattern.compile("(?=.{1,15}$)(?=.*[a-z])[a-z0-9]+(?:-[a-z0-9]+)*");
     private static final Pattern VARIABLE = Pattern.compile("[-._a-zA-Z][-.\\w]*");
     private static final Pattern POD_FIELD =
-            Pattern.compile("metadata\\.(?:name|namespace|uid|(?:labels|annotations)\\['[-\\w./]+'])"
+            Pattern.compile("metadata\\.(?:name|namespace|uid|(?:labels|annotations)\\['(.*)'])"
                     + "|spec\\.(?:nodeName|serviceAccountName)|status\\.(?:hostIP|podIP)s?");
     private static final List<String> TAKEN = List.of("/proc", "/sys");
     private static final String PROBE = "ProbeInvalid";
@@ -106,7 +107,7 @@ public final class ContainerRules {
             problems.add("VariableInvalid", path, variable.name(), "set value, or one source in valueFrom");
         }
         variable.fieldPath()
-                .filter(field -> !POD_FIELD.matcher(field).matches())
+                .filter(field -> !isPodField(field))
                 .ifPresent(field -> problems.add(
                         "VariableInvalid",
                         path + ".valueFrom.fieldRef.fieldPath",
@@ -114,6 +115,11 @@ public final class ContainerRules {
                         "use a field of the downward API, for example metadata.name, spec.nodeName or status.podIP"));
         variable.configMapKeyRef().ifPresent(entry -> entry(path + ".valueFrom.configMapKeyRef", entry));
         variable.secretKeyRef().ifPresent(entry -> entry(path + ".valueFrom.secretKeyRef", entry));
+    }
+
+    private static boolean isPodField(String path) {
+        Matcher field = POD_FIELD.matcher(path);
+        return field.matches() && (field.group(1) == null || Names.isQualified(field.group(1)));
     }
 
     private void variableName(String path, String name) {
