@@ -202,6 +202,32 @@ class KamajiTenantTest {
     }
 
     @Test
+    void fromKamaji_gateRepeatedInOneProgram_hasItsLastValue() {
+        Conversion conversion = withFlags("'--feature-gates=AllBeta=false,AllBeta=true', --feature-gates=AllBeta=false,"
+                + " '--feature-gates=AllAlpha=true,AllAlpha=false'");
+
+        assertThat(tenant(conversion).kubernetes().featureGates())
+                .isEqualTo(Map.of("AllBeta", false, "AllAlpha", false));
+        assertThat(conversion.notes()).isEmpty();
+    }
+
+    @Test
+    void fromKamaji_listRepeatedForTheControllerManager_isItsLastValueAsInKamaji() {
+        Conversion conversion = convert(
+                "",
+                "extraArgs: {controllerManager: ['--controllers=*,-ttl', '--controllers=*',"
+                        + " --feature-gates=AllAlpha=true, --feature-gates=AllBeta=true]}",
+                "");
+
+        assertThat(tenant(conversion).controlPlane().controllerManager().extraArgs())
+                .isEqualTo(Map.of("controllers", "*"));
+        assertThat(tenant(conversion).kubernetes().featureGates()).isEqualTo(Map.of("AllBeta", true));
+        assertThat(paths(conversion))
+                .containsExactly(
+                        "extraArgs.controllerManager[controllers]", "extraArgs.controllerManager[feature-gates]");
+    }
+
+    @Test
     void fromKamaji_kubeletPatches_becomeTheirResultOrANote() {
         Conversion conversion = convert("""
                 kubelet: {cgroupfs: systemd, configurationJSONPatches: [

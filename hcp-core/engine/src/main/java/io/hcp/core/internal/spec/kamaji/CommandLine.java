@@ -50,6 +50,19 @@ final class CommandLine {
         return following.isPresent() ? 2 : 1;
     }
 
+    /** Kamaji passes each flag once to all programs but the API server, so the values of a list do not add up there. */
+    void keepLastValues() {
+        flags.replaceAll((flag, values) -> {
+            if (Set.copyOf(values).size() > 1) {
+                translation.note(
+                        path(flag),
+                        "Kamaji passes only the last value of this flag to the program, so the others are left out.",
+                        "Check that it is the one you need.");
+            }
+            return List.of(values.get(values.size() - 1));
+        });
+    }
+
     String path(String flag) {
         return path + "[" + flag + "]";
     }
@@ -74,7 +87,6 @@ final class CommandLine {
                 .flatMap(value -> Stream.of(value.split(",", -1)))
                 .map(String::strip)
                 .filter(item -> !item.isEmpty())
-                .distinct()
                 .toList();
     }
 

@@ -44,8 +44,11 @@ final class FlagMapping {
 
     private void convert(String program, Component component, Consumer<CommandLine> fields) {
         CommandLine flags = new CommandLine(translation, TenantMapping.DEPLOYMENT + "extraArgs." + program);
+        if (component != Component.KUBE_APISERVER) {
+            flags.keepLastValues();
+        }
         DroppedFlags.apply(program, flags);
-        flags.takeItems("feature-gates").forEach(gate -> gate(gate, flags.path("feature-gates")));
+        gates(flags.takeItems("feature-gates"), flags.path("feature-gates"));
         fields.accept(flags);
         flags.moveTo(TenantMapping.CONTROL_PLANE + program + ".extraArgs", flag -> isList(component, flag));
     }
@@ -64,25 +67,33 @@ final class FlagMapping {
                 .anyMatch(flag -> LIST_TYPES.contains(flag.type()));
     }
 
-    private void gate(String item, String path) {
-        Matcher gate = GATE.matcher(item);
-        if (!gate.matches()) {
-            translation.invalid("FlagValueInvalid", path, item, "write NAME=true or NAME=false");
-            return;
+    /** Within one program the last value of a gate counts. */
+    private void gates(List<String> items, String path) {
+        Map<String, Boolean> ofProgram = new TreeMap<>();
+        for (String item : items) {
+            Matcher gate = GATE.matcher(item);
+            if (gate.matches()) {
+                ofProgram.put(gate.group(1), gate.group(2) != null);
+            } else {
+                translation.invalid("FlagValueInvalid", path, item, "write NAME=true or NAME=false");
+            }
         }
-        Boolean enabled = gate.group(2) != null;
-        if (!gates.computeIfAbsent(gate.group(1), any -> enabled).equals(enabled)) {
-            translation.note(
-                    path,
-                    "Feature gate %s has one value for all programs. The first one is kept.".formatted(gate.group(1)),
-                    "Check it in kubernetes.featureGates.");
-        }
+        ofProgram.forEach((name, enabled) -> {
+            if (!gates.computeIfAbsent(name, any -> enabled).equals(enabled)) {
+                translation.note(
+                        path,
+                        "Feature gate %s has one value for all programs. The first one is kept.".formatted(name),
+                        "Check it in kubernetes.featureGates.");
+            }
+        });
     }
 
     private void apiServer(CommandLine flags) {
         String disabled = "disable-admission-plugins";
         translation.target.put(
-                KUBERNETES + "admissionPlugins.disabled", flags.takeItems(disabled), flags.path(disabled));
+                KUBERNETES + "admissionPlugins.disabled",
+                flags.takeItems(disabled).stream().distinct().toList(),
+                flags.path(disabled));
 
         issuers(flags);
         OidcMapping.apply(translation, flags);
