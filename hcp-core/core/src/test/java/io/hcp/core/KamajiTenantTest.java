@@ -1,7 +1,9 @@
 package io.hcp.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.JwtIssuer;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.Conversion.Note;
@@ -225,6 +227,16 @@ class KamajiTenantTest {
         assertThat(paths(conversion))
                 .containsExactly(
                         "extraArgs.controllerManager[controllers]", "extraArgs.controllerManager[feature-gates]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"env: [{name: PIN, value: 73918264}]", "args: [--pin, 73918264]", "command: login 73918264"})
+    void fromKamaji_variableOrArgumentOfTheWrongType_isRefusedWithoutShowingIt(String field) {
+        assertThatExceptionOfType(InvalidSpecException.class)
+                .isThrownBy(() -> convert("", "additionalContainers: [{name: a, image: a, " + field + "}]", ""))
+                .withMessageContaining("WrongType: spec.controlPlane.deployment.additionalContainers[0].")
+                .withMessageNotContaining("73918264");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The conversion of one resource: what is left of it, what was written, and the notes. Not thread-safe. */
 final class Translation {
@@ -74,7 +75,11 @@ final class Translation {
                         "This is not allowed, and is left out: " + reason + ".",
                         "Check that the pod works without it.");
             } else {
-                problems.add(problem.code(), origin, problem.value(), problem.remedy());
+                problems.add(
+                        problem.code(),
+                        origin,
+                        mayHoldPassword(problem) ? "(not shown)" : problem.value(),
+                        problem.remedy());
             }
         }
         return read.orElseGet(() -> read(form));
@@ -82,15 +87,16 @@ final class Translation {
 
     /** {@return a note that the description is refused as long as it has a value} */
     KamajiNote refusal(Problem problem) {
-        // Flags and variables may hold passwords.
-        boolean shown = !problem.value().isEmpty()
-                && !problem.path().contains("extraArgs")
-                && !problem.path().contains(".env");
+        boolean shown = !problem.value().isEmpty() && !mayHoldPassword(problem);
         return new KamajiNote(
                 target.origin(problem.path()),
                 "The description is refused until you change %s%s."
                         .formatted(problem.path(), shown ? ", which is " + problem.value() : ""),
                 sentence(problem.remedy()));
+    }
+
+    private static boolean mayHoldPassword(Problem problem) {
+        return Stream.of(".extraArgs", ".env", ".args", ".command").anyMatch(problem.path()::contains);
     }
 
     private static String sentence(String remedy) {
