@@ -22,8 +22,9 @@ public final class ContinuousClients implements AutoCloseable {
     private record Clients(SteadyLoad load, OpenWatches watches) {
         static Clients start(String kubeconfig) throws IOException {
             TenantAccess access = TenantAccess.of(kubeconfig);
-            Clients clients =
-                    new Clients(new SteadyLoad(access, 56, SteadyLoad.Target.SECRET), new OpenWatches(access, WATCHES));
+            Clients clients = new Clients(
+                    new SteadyLoad(access, 56, SteadyLoad.Target.SECRET, new KeptConnections(access)),
+                    new OpenWatches(access, WATCHES));
             await().atMost(Duration.ofMinutes(2)).until(clients.watches::areOpen);
             clients.load.begin();
             return clients;

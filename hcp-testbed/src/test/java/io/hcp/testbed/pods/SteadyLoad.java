@@ -13,7 +13,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Clients that send a request a second each to a tenant, over a TLS connection of its own: sixty in all, unless told otherwise. Every twentieth
+ * Clients that send a request a second each to a tenant, over a TLS connection of its own and sixty in all, unless told otherwise. Every twentieth
  * writes a new number into ConfigMap or Secret {@code default/load}, the others read it. A client that waits for an answer sends what
  * it missed afterwards; the others go on meanwhile.
  */
@@ -26,7 +26,7 @@ final class SteadyLoad implements AutoCloseable {
     private static final int WRITE_EVERY = 20;
     private static final int SHOWN = 12;
 
-    private final TenantAccess access;
+    private final Sender sender;
     private final Target target;
     private final String object;
     private final int number;
@@ -38,6 +38,11 @@ final class SteadyLoad implements AutoCloseable {
     private long since = System.nanoTime();
     private int begun;
     private int pending;
+
+    /** Sends a request, and throws unless it succeeds. */
+    interface Sender {
+        void send(String method, String path, String type, String body) throws IOException;
+    }
 
     /** What is written and read. */
     enum Target {
@@ -109,7 +114,11 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     SteadyLoad(TenantAccess access, int number, Target target) throws IOException {
-        this.access = access;
+        this(access, number, target, access::send);
+    }
+
+    SteadyLoad(TenantAccess access, int number, Target target, Sender sender) throws IOException {
+        this.sender = sender;
         this.target = target;
         this.object = "/api/v1/namespaces/default/" + target.resource + "/" + NAME;
         this.number = number;
@@ -181,9 +190,9 @@ final class SteadyLoad implements AutoCloseable {
         boolean write = number % WRITE_EVERY == 0;
         try {
             if (write) {
-                access.send("PATCH", object, "application/merge-patch+json", "{" + target.data(number) + "}");
+                sender.send("PATCH", object, "application/merge-patch+json", "{" + target.data(number) + "}");
             } else {
-                access.send("GET", object, "application/json", "");
+                sender.send("GET", object, "application/json", "");
             }
             answered(number, write, start);
         } catch (IOException | RuntimeException e) {

@@ -4,6 +4,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.model.KubeconfigRequest;
+import io.hcp.core.internal.time.Time;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -74,40 +75,55 @@ record TenantAccess(SSLContext tls, URI endpoint) {
 
     /** Sends a request over a new connection with a full TLS handshake; throws unless the answer is 200 or 201, and whole. */
     void send(String method, String path, String type, String body) throws IOException {
-        check(exchange(text(method, path, type, body), LIMIT));
+        send(method, path, type, body, LIMIT);
+    }
+
+    void send(String method, String path, String type, String body, Duration limit) throws IOException {
+        check(exchange(request(method, path, type, body, "close"), limit));
     }
 
     private String exchange(String request, Duration limit) throws IOException {
+        SSLSocket secure = connect(limit);
+        try (secure) {
+            secure.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+            String answer = new String(secure.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            // The next one must not take up this session.
+            secure.getSession().invalidate();
+            return answer;
+        } catch (IOException e) {
+            throw new IOException("answer: " + e.getMessage(), e);
+        }
+    }
+
+    /** Opens a connection, on which each read waits no longer than the limit. */
+    SSLSocket connect(Duration limit) throws IOException {
         String stage = "connect";
-        try (Socket plain = new Socket()) {
+        Socket plain = new Socket();
+        try {
             plain.bind(null);
             stage = "connect from port " + plain.getLocalPort();
             plain.setTcpNoDelay(true);
             plain.setSoTimeout((int) limit.toMillis());
-            plain.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), (int) LIMIT.toMillis());
+            plain.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), (int)
+                    Time.min(limit, LIMIT).toMillis());
             stage = "TLS";
-            try (SSLSocket secure = (SSLSocket)
-                    tls.getSocketFactory().createSocket(plain, endpoint.getHost(), endpoint.getPort(), true)) {
-                secure.startHandshake();
-                stage = "answer";
-                secure.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-                String answer = new String(secure.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                // The next one must not take up this session.
-                secure.getSession().invalidate();
-                return answer;
-            }
+            SSLSocket secure = (SSLSocket)
+                    tls.getSocketFactory().createSocket(plain, endpoint.getHost(), endpoint.getPort(), true);
+            secure.startHandshake();
+            return secure;
         } catch (IOException e) {
+            plain.close();
             throw new IOException(stage + ": " + e.getMessage(), e);
         }
     }
 
-    private String text(String method, String path, String type, String body) {
+    String request(String method, String path, String type, String body, String connection) {
         int length = body.getBytes(StandardCharsets.UTF_8).length;
         return String.join(
                 "\r\n",
                 method + " " + path + " HTTP/1.1",
                 "Host: " + endpoint.getAuthority(),
-                "Connection: close",
+                "Connection: " + connection,
                 "Content-Type: " + type,
                 "Content-Length: " + length,
                 "",
