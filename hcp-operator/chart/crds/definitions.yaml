@@ -83,8 +83,8 @@ spec:
               tenantId:
                 description: Names the tenant in its datastore; chosen at creation
                   if unset, and never changed.
-                maxLength: 40
-                pattern: '^(?:[a-z][a-z0-9]{7,39})$'
+                maxLength: 63
+                pattern: '^(?:[a-z0-9][a-z0-9_-]{1,61}[a-z0-9])$'
                 type: string
                 x-kubernetes-validations:
                 - rule: self == oldSelf

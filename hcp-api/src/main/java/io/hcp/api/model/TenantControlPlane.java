@@ -46,7 +46,8 @@ public abstract class TenantControlPlane implements WithTenantControlPlane {
      * What names the tenant wherever its own name could come to mean another one: a tenant that is made anew under an old
      * name never sees the old one's data. Cannot be changed.
      *
-     * @return 8 to 40 lower-case letters and digits, a letter first; unset: random, chosen at creation
+     * @return 8 to 40 lower-case letters and digits, a letter first; in a shared etcd also 3 to 63 of these with hyphens and
+     *     underscores between them, as Kamaji names key prefixes; unset: random, chosen at creation
      */
     public abstract Optional<String> tenantId();
 

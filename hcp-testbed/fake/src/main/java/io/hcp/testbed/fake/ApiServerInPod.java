@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /** What the API server of an imagined pod says. */
 final class ApiServerInPod {
     private static final Pattern VERSION = Pattern.compile(":v(\\d+\\.\\d+\\.\\d+)");
-    private static final Pattern PREFIX = Pattern.compile("--etcd-prefix=/(\\w+)");
+    private static final Pattern PREFIX = Pattern.compile("--etcd-prefix=/([\\w-]+)");
 
     private ApiServerInPod() {}
 

@@ -85,6 +85,11 @@ record EtcdPart(DataStores stores, DataStore store, String tenantId) implements 
         });
     }
 
+    @Override
+    public void disown() {
+        long unused = with(etcd -> etcd.keys().delete(KeyRange.only(owner())));
+    }
+
     private Octets owner() {
         return Octets.utf8(OWNERS + tenantId);
     }

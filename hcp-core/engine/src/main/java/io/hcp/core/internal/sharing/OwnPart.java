@@ -84,6 +84,21 @@ record OwnPart(DataStores stores, NotedPart part, String tenant, String tenantId
     }
 
     @Override
+    public void adopt() {
+        if (part.note().isPresent()) {
+            StoreState unused = look();
+        }
+        part.note(self().toString());
+    }
+
+    @Override
+    public void disown() {
+        if (part.note().equals(Optional.of(self().toString()))) {
+            part.disown();
+        }
+    }
+
+    @Override
     public String admit() {
         StoreState unused = look();
         part.note(self().toString());

@@ -11,6 +11,7 @@ import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.snapshot.KeySpace;
 import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.snapshot.TenantKeys;
+import io.hcp.core.internal.spec.rules.TenantRules;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -54,6 +55,15 @@ public interface StorePart {
     }
 
     private static NotedPart noted(DataStores stores, DataStore store, String tenantId) {
+        if (StoreServer.isSql(store)
+                && !TenantRules.isId(tenantId)) { // the names of its roles could be another tenant's
+            throw new InvalidSpecException(
+                    Problem.of(
+                            "TenantIdInvalid",
+                            "spec.tenantId",
+                            tenantId,
+                            "PostgreSQL needs 8 to 40 lower-case letters and digits, a letter first; to move a tenant there, restore it under another name"));
+        }
         return StoreServer.isSql(store)
                 ? new PostgresqlPart(stores, store, tenantId)
                 : new EtcdPart(stores, store, tenantId);
@@ -184,6 +194,16 @@ public interface StorePart {
 
     /** {@return what shows that nobody is let in any more; everything that is stored stays} */
     String exclude();
+
+    /**
+     * Makes the tenant the owner of a part that Kamaji has filled.
+     *
+     * @throws HcpException with kind {@code BLOCKED} if another tenant of this library owns it
+     */
+    default void adopt() {}
+
+    /** Undoes {@link #adopt}: no tenant of this library can change or delete the part any more. */
+    default void disown() {}
 
     /** {@return what shows that nothing is left, neither of what was stored nor of what let the tenant in} */
     String wipe();

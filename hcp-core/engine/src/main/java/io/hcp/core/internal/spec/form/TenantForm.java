@@ -3,6 +3,7 @@ package io.hcp.core.internal.spec.form;
 import io.hcp.api.model.KubernetesProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.rules.TenantRules;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -35,7 +36,7 @@ public final class TenantForm {
             Field.immutable(Field.optional(
                     "tenantId",
                     "Names the tenant in its datastore; chosen at creation if unset, and never changed.",
-                    Codecs.text(Schema.text("[a-z][a-z0-9]{7,39}", 40)),
+                    Codecs.text(Schema.text(TenantRules.ID_IN_ETCD, 63)),
                     TenantControlPlane::tenantId,
                     (draft, tenantId) -> draft.tenant.tenantId(tenantId))),
             Field.group(

@@ -16,7 +16,20 @@ public final class TenantRules {
     private static final int MAX_REPLICAS = 9;
     private static final Pattern TENANT_ID = Pattern.compile("[a-z][a-z0-9]{7,39}");
 
+    /** Kamaji names a key prefix by a UID, or by namespace and name. It ends the name of a finalizer, which limits its length. */
+    public static final String ID_IN_ETCD = "[a-z0-9][a-z0-9_-]{1,61}[a-z0-9]";
+
     private TenantRules() {}
+
+    /** {@return whether a text can be the id of any tenant} */
+    public static boolean isId(String id) {
+        return TENANT_ID.matcher(id).matches();
+    }
+
+    /** {@return whether a text can be the id of a tenant in a shared etcd} */
+    public static boolean isIdInEtcd(String id) {
+        return id.matches(ID_IN_ETCD);
+    }
 
     /**
      * Checks a name alone.
@@ -51,7 +64,7 @@ public final class TenantRules {
 
     private static void tenantId(TenantControlPlane tenant, Problems problems) {
         tenant.tenantId()
-                .filter(id -> !TENANT_ID.matcher(id).matches())
+                .filter(id -> !(tenant.dataStore().name().isPresent() ? isIdInEtcd(id) : isId(id)))
                 .ifPresent(id -> problems.add(
                         "TenantIdInvalid",
                         "spec.tenantId",
