@@ -67,6 +67,9 @@ public record Condition(String type, Status status, String reason, String messag
     /** Whether the last rotation is over; until then the reason is its stage. Absent if there never was one. */
     public static final String KEYS_ROTATED = "KeysRotated";
 
+    /** False while a tenant that was adopted from Kamaji is not confirmed yet; the reason is the stage. Absent afterwards. */
+    public static final String ADOPTION_COMPLETE = "AdoptionComplete";
+
     /**
      * The stored description meets all rules for descriptions. Only of tenants where that is not so, because a newer version of this library
      * has more rules: they are maintained as before, and changes may keep what the description says already.

@@ -21,6 +21,9 @@ final class PlanText {
     private static final List<String> ROLLING =
             List.of("upgrade to ", "distribute new trust", "issue with new keys", "withdraw old keys");
 
+    /** Steps of adoptions that lead the Service to other pods, which serve by then. */
+    private static final Set<String> SWITCHING = Set.of("switch Service", "restore Service");
+
     /** A datastore or what stands for it, API server, controller manager and scheduler. */
     private static final int EVERY = 4;
 
@@ -199,6 +202,9 @@ final class PlanText {
     }
 
     private String api() {
+        if (plan.steps().stream().map(PlanStep::id).anyMatch(SWITCHING::contains)) {
+            return "answers throughout; open connections end once";
+        }
         if (plan.kind() == PlanKind.DELETE) {
             return serving("stop ").isPresent() ? "ends" : "does not answer now";
         }

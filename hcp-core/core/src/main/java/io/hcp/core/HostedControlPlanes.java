@@ -321,6 +321,11 @@ public final class HostedControlPlanes implements AutoCloseable {
         return new Upgrades(engine, tenant -> {});
     }
 
+    /** {@return what takes running tenants over from Kamaji} */
+    public Adoptions adoptions() {
+        return new Adoptions(engine);
+    }
+
     /**
      * Looks a tenant up. Needs no lock: the tenant may be held by another process.
      *

@@ -236,6 +236,7 @@ class ArchitectureTest {
                 .layer("content")
                 .definedBy(
                         "..internal.cluster.access..",
+                        "..internal.cluster.adoption..",
                         "..internal.cluster.manifests..",
                         "..internal.cluster.rotation..")
                 .layer("resource")

@@ -47,6 +47,7 @@ record FakeTenantConnection(InsideTenants inside, String tenant, Instant now, Su
             case "DELETE" -> remove(path);
             case "PATCH" ->
                 headers.isEmpty() ? store(path, parse(body), query.contains("dryRun")) : annotate(path, parse(body));
+            case "PUT" -> get(path).isPresent() ? store(path, parse(body), false) : NOT_FOUND;
             case "POST" -> path.endsWith("/token") ? token(path, parse(body)) : post(path, parse(body));
             default -> throw new IllegalArgumentException(method);
         };

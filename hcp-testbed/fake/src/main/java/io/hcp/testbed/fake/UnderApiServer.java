@@ -3,6 +3,7 @@ package io.hcp.testbed.fake;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.adoption.KamajiTenant;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import java.util.List;
@@ -121,7 +122,7 @@ final class UnderApiServer {
         Map<String, Object> own = UnderFields.withoutIdentity(fields.tree());
         Map<String, Object> merged =
                 UnderFields.merge(before.live().tree(), own, ours ? before.ours() : before.others());
-        ClusterObject all = new ClusterObject(fields.kind(), merged);
+        ClusterObject all = UnderServices.withNodePortsOf(before.live(), new ClusterObject(fields.kind(), merged));
         requireNoNewFinalizers(before.live(), all);
         ClusterObject next = admission.apply(ours ? UnderFields.managed(all, own) : all);
         UnderStatefulSets.requireMutable(before.live(), next);
@@ -159,7 +160,7 @@ final class UnderApiServer {
         }
         if (next.isDeleting() && next.texts("metadata", "finalizers").isEmpty()) {
             entries.remove(object);
-            if (object.kind().equals(Kind.TENANT)) {
+            if (object.kind().equals(Kind.TENANT) && !entries.contains(KamajiTenant.KIND + " " + object.name())) {
                 inside.forget(object.name());
             }
             return next;

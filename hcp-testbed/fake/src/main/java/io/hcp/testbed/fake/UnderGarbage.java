@@ -1,6 +1,7 @@
 package io.hcp.testbed.fake;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.hcp.core.internal.cluster.adoption.KamajiTenant;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,8 +99,9 @@ final class UnderGarbage {
 
     /** An object of that name with another uid is not the owner. */
     private Optional<ClusterObject> owner(Map<String, Object> reference) {
+        boolean ofKamaji = KamajiTenant.KIND.apiVersion().equals(reference.get("apiVersion"));
         return world.entries()
-                .live(reference.get("kind") + " " + reference.get("name"))
+                .live((ofKamaji ? KamajiTenant.KIND : reference.get("kind")) + " " + reference.get("name"))
                 .filter(found -> found.uid().equals(Optional.ofNullable(reference.get("uid"))));
     }
 

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Gives Services of an under cluster their addresses, and the ports of nodes. Guarded by the world. */
@@ -109,5 +110,22 @@ public final class UnderServices {
                             .formatted(service, port, firstNodePort, lastNodePort),
                     "correct the value");
         }
+    }
+
+    /** A port keeps its node port if an update leaves that out. */
+    static ClusterObject withNodePortsOf(ClusterObject before, ClusterObject after) {
+        if (!after.kind().equals(Kind.SERVICE) || !before.text("spec", "type").equals(after.text("spec", "type"))) {
+            return after;
+        }
+        List<Map<String, Object>> ports = new ArrayList<>();
+        for (Map<String, Object> wanted : after.objects("spec", "ports")) {
+            Map<String, Object> port = new LinkedHashMap<>(wanted);
+            before.objects("spec", "ports").stream()
+                    .filter(former ->
+                            former.containsKey("nodePort") && Objects.equals(former.get("name"), wanted.get("name")))
+                    .forEach(former -> port.putIfAbsent("nodePort", former.get("nodePort")));
+            ports.add(port);
+        }
+        return ports.isEmpty() ? after : after.with(ports, "spec", "ports");
     }
 }

@@ -14,6 +14,7 @@ import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.gateway.Journal;
 import io.hcp.core.internal.gateway.JournalEntry;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.gateway.TenantAdoption;
 import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.snapshot.SnapshotSource;
@@ -107,6 +108,14 @@ public interface EngineTenant extends TenantBackend {
     /** {@return what records upgrades in stages} */
     default TenantUpgrade upgrade() {
         throw withoutStages("has no upgrades in stages");
+    }
+
+    /** {@return what takes the tenant over from Kamaji} */
+    default TenantAdoption adoption() {
+        throw new HcpException(
+                ErrorKind.UNSUPPORTED,
+                "this backend adopts no tenants",
+                "use the Kubernetes backend, in the namespace of Kamaji's tenant");
     }
 
     private static HcpException withoutStages(String what) {

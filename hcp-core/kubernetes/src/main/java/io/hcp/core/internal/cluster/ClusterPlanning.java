@@ -35,8 +35,7 @@ record ClusterPlanning(TenantCache cache, UnderCluster cluster, Time time) {
         long changes = cache.changes().count();
         TenantManifests manifests = new TenantManifests(cache, cluster, time);
         if (isChange) {
-            new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
-            new ContainerSecrets(cluster).require(wanted.controlPlane());
+            requireReferences(wanted);
         } else {
             new ContainerSecrets(cluster).requireAgain(wanted.controlPlane(), cache.names());
         }
@@ -61,6 +60,12 @@ record ClusterPlanning(TenantCache cache, UnderCluster cluster, Time time) {
                 requested);
         cache.changes().planned(work.plan().digest(), changes);
         return work;
+    }
+
+    /** Throws unless the Secrets that a description names are there, and are meant for it. */
+    void requireReferences(TenantControlPlane wanted) {
+        new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
+        new ContainerSecrets(cluster).require(wanted.controlPlane());
     }
 
     private Optional<DesiredObjects> desired(

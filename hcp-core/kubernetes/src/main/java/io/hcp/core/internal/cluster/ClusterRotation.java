@@ -125,6 +125,7 @@ record ClusterRotation(TenantCache cache, UnderCluster cluster, Time time) imple
         secrets.rotationDamage().ifPresent(damage -> {
             throw damage;
         });
+        OpenAdoption.requireNone(own, secrets);
         TenantRecord tenant = own.record();
         if (tenant.deleting() || !tenant.bootstrapped() || Observation.authoritiesOf(secrets) != Authorities.PRESENT) {
             throw new HcpException(

@@ -30,6 +30,7 @@ import io.hcp.core.internal.cluster.plan.ClusterTask;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.ServiceState;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.record.AdoptionStage;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.engine.BuiltInTenant;
@@ -38,6 +39,7 @@ import io.hcp.core.internal.engine.Ids;
 import io.hcp.core.internal.engine.PreparedWork;
 import io.hcp.core.internal.gateway.Journal;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.gateway.TenantAdoption;
 import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.maintain.TenantSharding;
@@ -82,6 +84,7 @@ final class ClusterTenant implements BuiltInTenant {
     private final RandomGenerator random;
     private final Observation observation;
     private final ClusterPlanning planning;
+    private final AdoptionPlanning adoptions;
     private volatile Optional<OwnObject> found = Optional.empty();
 
     ClusterTenant(TenantCache cache, UnderCluster cluster, Time time, RandomGenerator random) {
@@ -91,6 +94,7 @@ final class ClusterTenant implements BuiltInTenant {
         this.random = random;
         this.observation = new Observation(cache, cluster);
         this.planning = new ClusterPlanning(cache, cluster, time);
+        this.adoptions = new AdoptionPlanning(cache, cluster, time, random);
     }
 
     @Override
@@ -109,6 +113,10 @@ final class ClusterTenant implements BuiltInTenant {
     }
 
     private PlannedWork plan(PlanKind kind, TenantControlPlane written, Found found) {
+        Optional<OpenAdoption> open = OpenAdoption.of(found);
+        if (open.isPresent()) {
+            return adoptions.toApply(kind, written, open.get());
+        }
         TenantControlPlane wanted = new ClusterDescription(cluster, found, random).resolve(written);
         return planning.plan(kind, wanted, found, found.isChangedBy(wanted), planning.requested(kind, found));
     }
@@ -118,6 +126,10 @@ final class ClusterTenant implements BuiltInTenant {
         Found all = observation.find();
         found = all.own();
         OwnObject own = all.own().orElseGet(() -> cache.resource().require()); // throws: it does not exist
+        Optional<OpenAdoption> open = OpenAdoption.of(all);
+        if (open.isPresent()) {
+            return adoptions.toReconcile(open.get());
+        }
         return own.object().isDeleting() ? workToDelete() : plan(PlanKind.RECONCILE, own.spec(), all);
     }
 
@@ -131,6 +143,9 @@ final class ClusterTenant implements BuiltInTenant {
             Found all = observation.find();
             planned = all.own()
                     .filter(own -> !all.hasMoreMembers(own.spec()))
+                    .filter(own -> OpenAdoption.of(all).stream()
+                            .allMatch(open -> open.stage() == AdoptionStage.ADOPTED
+                                    && open.lacksKeys().isEmpty()))
                     .map(own -> planning.plan(
                             PlanKind.RECONCILE,
                             own.spec(),
@@ -154,7 +169,10 @@ final class ClusterTenant implements BuiltInTenant {
 
     @Override
     public PlannedWork workToDelete() {
-        return workToDelete(observation.findToDelete());
+        Found found = observation.findToDelete();
+        return OpenAdoption.stage(found.own(), found.secrets()).isPresent()
+                ? adoptions.toHandBack(OpenAdoption.of(observation.find()).orElseThrow())
+                : workToDelete(found);
     }
 
     private PlannedWork workToDelete(Found found) {
@@ -198,6 +216,7 @@ final class ClusterTenant implements BuiltInTenant {
     @Override
     public PlannedWork workToRestore(SnapshotSource snapshot) {
         Found all = observation.find();
+        all.own().ifPresent(own -> OpenAdoption.requireNone(own, all.secrets()));
         Restoration restoration = Restoration.of(snapshot);
         TenantControlPlane wanted = new ClusterDescription(cluster, all, random)
                 .resolve(
@@ -274,6 +293,11 @@ final class ClusterTenant implements BuiltInTenant {
     }
 
     @Override
+    public TenantAdoption adoption() {
+        return new ClusterAdoption(cache, cluster, adoptions);
+    }
+
+    @Override
     public Journal journal() {
         return cache.journal();
     }
@@ -323,6 +347,7 @@ final class ClusterTenant implements BuiltInTenant {
                                 StatusConditions.told(own.object(), Condition.DATASTORE_HAS_SPACE),
                                 StatusConditions.told(own.object(), Condition.DATASTORE_MEMBERS_READY),
                                 MetricsServerCondition.of(own.object()),
+                                OpenAdoption.condition(own),
                                 StatusConditions.told(own.object(), Condition.MANIFESTS_APPLIED),
                                 StatusConditions.told(own.object(), Condition.KEYS_ROTATED),
                                 StatusConditions.told(own.object(), Condition.API_REACHABLE))

@@ -35,6 +35,7 @@ record ClusterUpgrade(TenantCache cache, UnderCluster cluster, Time time) implem
     public Plan plan(Upgrade upgrade) {
         Found found = new Observation(cache, cluster).find();
         OwnObject own = found.own().orElseGet(cache.resource()::require);
+        OpenAdoption.requireNone(own, found.secrets());
         Optional<UpgradeState> running = underWay(own, upgrade);
         UpgradeState state = running.orElseGet(() -> fresh(own, upgrade, Optional.empty()));
         RequestedChanges requested = state.isUnderWay() ? RequestedChanges.NONE.with(state) : RequestedChanges.NONE;

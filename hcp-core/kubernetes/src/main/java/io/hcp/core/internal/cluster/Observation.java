@@ -194,10 +194,17 @@ final class Observation {
      */
     Found findToDelete() {
         Optional<OwnObject> own = cache.resource().read();
-        if (own.filter(OwnObject::leavesNothing).isEmpty()) {
+        if (own.filter(found -> found.leavesNothing() && !hasSavedObjects(found))
+                .isEmpty()) {
             return withWorkloadsOfPods(find(own, WORKLOADS));
         }
         return new Found(own, new SecretTexts(cache.names(), Map.of()), List.of(), workloads(own));
+    }
+
+    /** Only a tenant in a shared datastore can have been adopted. */
+    private boolean hasSavedObjects(OwnObject own) {
+        return own.object().text("spec", "dataStore", "name").isPresent()
+                && cluster.objects().get(Kind.SECRET, cache.names().adoption()).isPresent();
     }
 
     /**

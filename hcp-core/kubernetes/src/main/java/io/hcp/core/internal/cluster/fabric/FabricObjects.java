@@ -319,7 +319,7 @@ final class FabricObjects implements ClusterObjects {
     static ClusterObject typed(Kind kind, Map<String, Object> item) {
         Map<String, Object> tree = new LinkedHashMap<>(item);
         tree.put("apiVersion", kind.apiVersion());
-        tree.put("kind", kind.name());
+        tree.put("kind", kind.withoutGroup());
         return new ClusterObject(kind, tree);
     }
 

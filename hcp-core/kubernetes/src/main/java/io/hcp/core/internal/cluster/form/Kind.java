@@ -6,7 +6,7 @@ import java.util.List;
  * A kind of objects of an under cluster.
  *
  * @param apiVersion group and version, for example {@code apps/v1}
- * @param name for example {@code Deployment}
+ * @param name for example {@code Deployment}; followed by its group if another kind has the same name
  * @param plural as URLs have it
  * @param namespaced false if its objects are the whole cluster's
  */
@@ -94,6 +94,12 @@ public record Kind(String apiVersion, String name, String plural, boolean namesp
 
     private static Kind of(String apiVersion, String name) {
         return new Kind(apiVersion, name, name.toLowerCase(java.util.Locale.ROOT) + "s", true);
+    }
+
+    /** {@return the name as objects have it in field {@code kind}} */
+    public String withoutGroup() {
+        int dot = name.indexOf('.');
+        return dot < 0 ? name : name.substring(0, dot);
     }
 
     /** Returns the name. */

@@ -284,4 +284,9 @@ public record SecretTexts(TenantNames names, Map<String, ClusterObject> secrets)
     public Optional<ClusterObject> clusterAuthority() {
         return Optional.ofNullable(secrets.get(names.authority(Authority.CLUSTER)));
     }
+
+    /** {@return the Secret with copies of Kamaji's objects, as long as an adoption is open} */
+    public Optional<ClusterObject> adoption() {
+        return Optional.ofNullable(secrets.get(names.adoption()));
+    }
 }

@@ -68,6 +68,34 @@ public enum ClusterTask implements Task {
     TRY_UPGRADE("try images and room", 10_000),
     /** Replace the replicas one by one, checking each; then etcd and the add-ons. */
     UPGRADE("upgrade to", 120_000),
+    /** Have Kamaji leave the tenant alone, and copy its objects. */
+    PAUSE_KAMAJI("pause Kamaji", 200),
+    /** Make Kamaji's authorities and service-account key the tenant's. */
+    ADOPT_KEYS("adopt keys", 300),
+    /** Make the tenant the owner of Kamaji's key prefix in etcd. */
+    ADOPT_DATA("adopt data", 300),
+    /** Delete Kamaji's Deployment, and leave its pods. */
+    ORPHAN_DEPLOYMENT("orphan Kamaji's Deployment", 1_000),
+    /** Copy the objects in the tenant that are about to be written. */
+    SAVE_ADDONS("save add-ons", 1_000),
+    /** Make Kamaji's Service the tenant's. */
+    SWITCH_SERVICE("switch Service", 300),
+    /** Delete Kamaji's pods once the Service leads past them. */
+    STOP_KAMAJI_PODS("stop Kamaji's pods", 14_000),
+    /** Record that the adoption waits for its confirmation. */
+    MARK_ADOPTED("mark adopted", 100),
+    /** Record that the tenant goes back to Kamaji. */
+    MARK_RETURNING("mark hand-back", 200),
+    /** Create Kamaji's Deployment again, and wait for its pods. */
+    START_KAMAJI_PODS("start Kamaji's pods", 30_000),
+    /** Make the Service Kamaji's again. */
+    RESTORE_SERVICE("restore Service", 10_000),
+    /** Make the objects in the tenant what they were under Kamaji. */
+    RESTORE_ADDONS("restore add-ons", 1_000),
+    /** Let Kamaji go on with the tenant. */
+    RESUME_KAMAJI("resume Kamaji", 200),
+    /** Delete Kamaji's objects without its finalizers, which would delete the data. */
+    REMOVE_KAMAJI("remove Kamaji's objects", 1_000),
     /** Delete the tenant's own object, which its finalizer keeps. */
     MARK_DELETING(StepTitles.MARK_DELETING, 100),
     /** Delete the pods of the control plane. */

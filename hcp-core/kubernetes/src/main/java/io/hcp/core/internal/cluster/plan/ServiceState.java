@@ -123,7 +123,8 @@ public record ServiceState(ClusterObject service) {
                 .or(() -> network.hostname().map(name -> "name " + name));
     }
 
-    Optional<ExposureType> type() {
+    /** {@return how it is exposed; empty for a type that no tenant has} */
+    public Optional<ExposureType> type() {
         return service.text(SPEC, "type")
                 .flatMap(text -> Arrays.stream(ExposureType.values())
                         .filter(type -> type.toString().equals(text))

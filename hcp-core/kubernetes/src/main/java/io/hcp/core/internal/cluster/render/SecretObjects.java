@@ -123,6 +123,12 @@ public record SecretObjects(ObjectMetadata frame) {
                 .build();
     }
 
+    /** {@return the Secret for the copies of Kamaji's objects, without data} */
+    public Secret adoption() {
+        return secret(frame.kept(frame.names().adoption(), ObjectMetadata.AUTHORITY), OPAQUE, Map.of())
+                .build();
+    }
+
     private static SecretBuilder secret(ObjectMeta metadata, String type, Map<String, String> texts) {
         SortedMap<String, String> data = new TreeMap<>();
         texts.forEach((key, text) ->

@@ -117,6 +117,11 @@ public record TenantNames(String namespace, String tenant) {
         return tenant + ".generations";
     }
 
+    /** {@return the Secret with copies of Kamaji's objects, as long as an adoption is not confirmed} */
+    public String adoption() {
+        return tenant + ".adoption";
+    }
+
     /** {@return the Secret of the administrators' kubeconfig} */
     public String kubeconfig() {
         return tenant + "-kubeconfig";

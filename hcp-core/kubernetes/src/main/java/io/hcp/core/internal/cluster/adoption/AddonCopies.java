@@ -1,0 +1,90 @@
+package io.hcp.core.internal.cluster.adoption;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
+import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.yaml.JsonText;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Copies of the objects inside a tenant that an adoption writes: add-ons, what {@code kubeadm join} reads, and their roles.
+ *
+ * @param tenant leads to a replica
+ */
+public record AddonCopies(TenantConnection tenant) {
+
+    /** Kamaji can run the agents of the tunnel as a Deployment. The library's DaemonSet replaces it. */
+    public static final TenantObject AGENT_DEPLOYMENT =
+            TenantObject.gone("/apis/apps/v1/namespaces/kube-system/deployments", "konnectivity-agent");
+
+    private static final int UNPROCESSABLE = 422;
+
+    /**
+     * Reads objects before they are written. One that is there and will be left as it is needs no copy.
+     *
+     * @param writes what will be written
+     * @return the objects by path; an empty map for one that is not there
+     */
+    public Map<String, Object> take(List<TenantObject> writes) {
+        Map<String, Object> copies = new TreeMap<>();
+        for (TenantObject write : writes) {
+            Optional<Map<String, Object>> present = tenant.get(write.path());
+            if (present.isEmpty() || !write.keep()) {
+                copies.put(write.path(), present.map(AddonCopies::creatable).orElse(Map.of()));
+            }
+        }
+        return copies;
+    }
+
+    private static Map<String, Object> creatable(Map<String, Object> object) {
+        return SavedObjects.creatable(new ClusterObject(Kind.CONFIG_MAP, object))
+                .tree();
+    }
+
+    /** Has the next apply replace the pod templates of the workloads that are there. */
+    public void ownTemplates(List<TenantObject> workloads) {
+        for (TenantObject workload : workloads) {
+            tenant.get(workload.path())
+                    .flatMap(TemplateOwnership::transferred)
+                    .ifPresent(fields -> requireSuccess(
+                            tenant.merge(workload.path(), Map.of("metadata", Map.of("managedFields", fields))),
+                            "PATCH " + workload.path()));
+        }
+    }
+
+    /** Makes the objects what they were, and deletes those that were not there. */
+    public void restore(Map<String, Object> copies) {
+        ClusterObject all = new ClusterObject(Kind.CONFIG_MAP, copies);
+        copies.keySet().forEach(path -> restore(path, all.object(path)));
+    }
+
+    private void restore(String path, Map<String, Object> copy) {
+        if (copy.isEmpty()) {
+            tenant.delete(path);
+            return;
+        }
+        HttpAnswer answer = tenant.send("PUT", path, JsonText.write(copy));
+        if (answer.isNotFound() || answer.code() == UNPROCESSABLE) { // an immutable field differs
+            tenant.delete(path);
+            tenant.create(path.substring(0, path.lastIndexOf('/')), copy);
+        } else {
+            requireSuccess(answer, "PUT " + path);
+        }
+    }
+
+    private static void requireSuccess(HttpAnswer answer, String request) {
+        if (!answer.isSuccess()) {
+            throw new HcpException(
+                    ErrorKind.TENANT_API,
+                    request + " failed in the tenant: " + answer.problem(),
+                    "look at the tenant's admission policies and webhooks, then reconcile it");
+        }
+    }
+}

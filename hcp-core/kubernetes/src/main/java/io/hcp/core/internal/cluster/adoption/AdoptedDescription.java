@@ -1,0 +1,216 @@
+package io.hcp.core.internal.cluster.adoption;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import io.hcp.api.model.AddonsProfile;
+import io.hcp.api.model.Cidr;
+import io.hcp.api.model.EgressPolicy;
+import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.KubernetesProfile;
+import io.hcp.api.model.NetworkProfile;
+import io.hcp.api.model.Port;
+import io.hcp.api.model.ProvidedAuthorities;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.plan.ServiceState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * What a description has to say as long as its tenant can go back to Kamaji: what nodes, kubeconfigs, tokens and stored objects depend
+ * on is as it runs there. Pure.
+ *
+ * @param running a tenant without {@link KamajiObstacles}
+ */
+public record AdoptedDescription(KamajiTenant running) {
+
+    private static final String NETWORK = "spec.networkProfile.";
+
+    /** Sets what is unset to the value that the tenant runs with. */
+    public TenantControlPlane complete(TenantControlPlane written) {
+        KubernetesProfile kubernetes = written.kubernetes();
+        boolean hasOtherIssuer =
+                kubernetes.serviceAccountIssuer().isEmpty() && !issuer().equals(defaultIssuer(domain()));
+        AddonsProfile addons = written.addons();
+        return written.withTenantId(written.tenantId().orElse(running.schema()))
+                .withNetworkProfile(complete(written.networkProfile()))
+                .withKubernetes(hasOtherIssuer ? kubernetes.withServiceAccountIssuer(issuer()) : kubernetes)
+                .withAddons(
+                        addons.konnectivity()
+                                ? addons.withKonnectivityPort(
+                                        addons.konnectivityPort().or(running::tunnelPort))
+                                : addons);
+    }
+
+    /** Kamaji restricts no egress, and its {@code admin.svc} kubeconfigs use the names of the Service. */
+    private NetworkProfile complete(NetworkProfile written) {
+        String name = running.service().name();
+        String inCluster = name + "." + running.service().namespace() + ".svc";
+        Set<String> names = new TreeSet<>(written.certSans());
+        names.addAll(List.of(name, inCluster, inCluster + ".cluster.local"));
+        names.addAll(running.resource().texts("spec", "networkProfile", "certSANs"));
+        running.resource()
+                .text("spec", "networkProfile", "address")
+                .filter(other -> !other.equals(address().toString()))
+                .ifPresent(names::add);
+        return written.withExposure(written.exposure().orElse(exposure()))
+                .withAddress(written.address().orElse(address()))
+                .withPort(written.port().orElse(port()))
+                .withCertSans(names)
+                .withServiceCidrs(written.serviceCidrs().isEmpty() ? serviceCidrs() : written.serviceCidrs())
+                .withPodCidrs(written.podCidrs().isEmpty() ? podCidrs() : written.podCidrs())
+                .withDnsServiceIps(written.dnsServiceIps().isEmpty() ? dnsServiceIps() : written.dnsServiceIps())
+                .withClusterDomain(written.clusterDomain().orElse(domain()))
+                .withEgressPolicy(written.egressPolicy().orElse(EgressPolicy.UNRESTRICTED));
+    }
+
+    /**
+     * Checks a description.
+     *
+     * @param wanted completed, and with its defaults resolved
+     * @throws InvalidSpecException with all that differs from the running tenant, or would keep it from going back
+     */
+    public void check(TenantControlPlane wanted) {
+        List<Problem> problems = Stream.of(
+                        identity(wanted), network(wanted.networkProfile()), tunnel(wanted.addons()), later(wanted))
+                .flatMap(some -> some)
+                .flatMap(Optional::stream)
+                .toList();
+        if (!problems.isEmpty()) {
+            throw new InvalidSpecException(problems);
+        }
+    }
+
+    private Stream<Optional<Problem>> identity(TenantControlPlane wanted) {
+        KubernetesProfile kubernetes = wanted.kubernetes();
+        String own = defaultIssuer(wanted.networkProfile().clusterDomain().orElse(domain()));
+        List<String> refused = issuers().stream()
+                .skip(1)
+                .filter(issuer -> !issuer.equals(own)
+                        && !kubernetes.acceptedServiceAccountIssuers().contains(issuer))
+                .toList();
+        return Stream.of(
+                same("spec.tenantId", wanted.tenantId().orElse(""), running.schema()),
+                same("spec.kubernetes.version", wanted.kubernetesVersion().toString(), running.version()),
+                same(
+                        "spec.kubernetes.serviceAccountIssuer",
+                        kubernetes.serviceAccountIssuer().orElse(own),
+                        issuer()),
+                Optional.of(differs(
+                                "spec.kubernetes.acceptedServiceAccountIssuers",
+                                kubernetes.acceptedServiceAccountIssuers(),
+                                "add " + refused))
+                        .filter(any -> !refused.isEmpty()),
+                Optional.of(differs("spec.dataStore.name", "", "name a DataStore for the same etcd"))
+                        .filter(any -> wanted.dataStore().name().isEmpty()));
+    }
+
+    private Stream<Optional<Problem>> network(NetworkProfile wanted) {
+        return Stream.of(
+                same(NETWORK + "exposure", wanted.exposure().orElseThrow(), exposure()),
+                same(NETWORK + "address", wanted.address().orElseThrow(), address()),
+                same(NETWORK + "port", wanted.port().orElseThrow(), port()),
+                same(NETWORK + "serviceCidrs", wanted.serviceCidrs(), serviceCidrs()),
+                same(NETWORK + "podCidrs", wanted.podCidrs(), podCidrs()),
+                same(NETWORK + "dnsServiceIPs", wanted.dnsServiceIps(), dnsServiceIps())
+                        .filter(any -> !dnsServiceIps().isEmpty()),
+                same(NETWORK + "clusterDomain", wanted.clusterDomain().orElseThrow(), domain()));
+    }
+
+    private Stream<Optional<Problem>> tunnel(AddonsProfile wanted) {
+        Optional<Port> port = running.tunnelPort();
+        if (port.isEmpty() || !wanted.konnectivity()) {
+            return Stream.of(same("spec.addons.konnectivity.enabled", wanted.konnectivity(), port.isPresent()));
+        }
+        return Stream.of(
+                same("spec.addons.konnectivity.sharesService", wanted.konnectivitySharesService(), true),
+                same("spec.addons.konnectivity.port", wanted.konnectivityPort().orElseThrow(), port.get()));
+    }
+
+    /** Kamaji could not go on after these. */
+    private static Stream<Optional<Problem>> later(TenantControlPlane wanted) {
+        ProvidedAuthorities authorities = wanted.pki().authorities();
+        return Stream.of(
+                unset("spec.kubernetes.encryptionAtRest", wanted.kubernetes().encryptionAtRest()),
+                unset("spec.pki.rotation", wanted.pki().rotation()),
+                unset("spec.dataStore.quota", wanted.dataStore().quota()),
+                unset(NETWORK + "hostname", wanted.networkProfile().hostname()),
+                unset(NETWORK + "nodePort", wanted.networkProfile().nodePort()),
+                authorities
+                        .cluster()
+                        .or(authorities::frontProxy)
+                        .map(name -> differs(
+                                "spec.pki.authorities", name, "leave it out: the tenant keeps its authorities")));
+    }
+
+    private static Optional<Problem> unset(String path, Optional<?> value) {
+        return value.map(
+                any -> Problem.of("AdoptionUnconfirmed", path, "set", "leave it out until the adoption is confirmed"));
+    }
+
+    private static <T> Optional<Problem> same(String path, T wanted, T running) {
+        return Optional.of(differs(
+                        path,
+                        wanted,
+                        "use " + running + " until the adoption is confirmed: the tenant runs with that under Kamaji"))
+                .filter(any -> !wanted.equals(running));
+    }
+
+    private static Problem differs(String path, Object value, String remedy) {
+        return Problem.of("DiffersFromKamaji", path, value, remedy);
+    }
+
+    private ExposureType exposure() {
+        return new ServiceState(running.service()).type().orElse(ExposureType.CLUSTER_IP);
+    }
+
+    private IpAddress address() {
+        return IpAddress.parse(running.flag(KamajiTenant.API_SERVER, "advertise-address"));
+    }
+
+    private Port port() {
+        return new Port(Integer.parseInt(running.flag(KamajiTenant.API_SERVER, "secure-port")));
+    }
+
+    private List<Cidr> serviceCidrs() {
+        return ranges(running.flag(KamajiTenant.API_SERVER, "service-cluster-ip-range"));
+    }
+
+    private List<Cidr> podCidrs() {
+        return ranges(running.flag(KamajiTenant.CONTROLLER_MANAGER, "cluster-cidr"));
+    }
+
+    private static List<Cidr> ranges(String flag) {
+        return Stream.of(flag.split(","))
+                .filter(range -> !range.isEmpty())
+                .map(Cidr::parse)
+                .toList();
+    }
+
+    private List<IpAddress> dnsServiceIps() {
+        return running.resource().texts("spec", "networkProfile", "dnsServiceIPs").stream()
+                .map(IpAddress::parse)
+                .toList();
+    }
+
+    private String domain() {
+        return running.resource()
+                .text("spec", "networkProfile", "clusterDomain")
+                .orElse("cluster.local");
+    }
+
+    private List<String> issuers() {
+        return running.values(KamajiTenant.API_SERVER, "service-account-issuer");
+    }
+
+    private String issuer() {
+        return running.flag(KamajiTenant.API_SERVER, "service-account-issuer");
+    }
+
+    private static String defaultIssuer(String domain) {
+        return "https://kubernetes.default.svc." + domain;
+    }
+}

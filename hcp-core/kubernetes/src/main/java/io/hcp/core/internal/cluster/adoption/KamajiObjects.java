@@ -1,0 +1,223 @@
+package io.hcp.core.internal.cluster.adoption;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.Octets;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.progress.StepActivity;
+import io.hcp.core.internal.time.Time;
+import io.hcp.pki.Authority;
+import io.hcp.pki.ProvidedAuthority;
+import io.hcp.pki.ServiceAccountKey;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * Reads and changes the objects of a tenant of Kamaji. The watches of tenants do not have them, so that they are polled.
+ *
+ * @param objects those of its namespace
+ * @param time for pauses
+ * @param name the tenant's name
+ */
+public record KamajiObjects(ClusterObjects objects, Time time, String name) {
+
+    private static final Duration POLL = Duration.ofMillis(250);
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /** The value of the annotation with which the library has paused Kamaji. A pause by somebody else stays. */
+    private static final String PAUSED_HERE = "adopted by hcp";
+
+    /** Has Kamaji delete the tenant's keys in etcd when its object is deleted. */
+    private static final String DATA_FINALIZER = "finalizer.kamaji.clastix.io";
+
+    private static final String[] PAUSE = {"metadata", "annotations", KamajiTenant.PAUSED};
+    private static final String[] FINALIZERS = {"metadata", "finalizers"};
+
+    /** {@return Kamaji's TenantControlPlane, if it is there} */
+    public Optional<ClusterObject> resource() {
+        return objects.get(KamajiTenant.KIND, name);
+    }
+
+    /** {@return whether Kamaji's TenantControlPlane is still the one that was copied, and nobody has deleted it} */
+    public boolean isStaying(KamajiTenant saved) {
+        return resource()
+                .filter(found -> found.uid().equals(saved.resource().uid()) && !found.isDeleting())
+                .isPresent();
+    }
+
+    /** Reads the tenant as it runs. */
+    public KamajiTenant read() {
+        ClusterObject resource = resource()
+                .orElseThrow(
+                        () -> new HcpException(
+                                ErrorKind.NOT_FOUND,
+                                "Kamaji has no tenant \"" + name + "\" in this namespace",
+                                "use a backend for the namespace of its TenantControlPlane: the tenant stays there, with its Service"));
+        return new KamajiTenant(
+                resource,
+                require(Kind.DEPLOYMENT, name),
+                require(Kind.SERVICE, name),
+                require(Kind.SECRET, name + "-ca"));
+    }
+
+    private ClusterObject require(Kind kind, String object) {
+        return objects.get(kind, object)
+                .filter(found -> found.label(KamajiTenant.NAME_LABEL).equals(Optional.of(name)))
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.BLOCKED,
+                        "Kamaji's tenant \"%s\" has no %s %s".formatted(name, kind, object),
+                        "let Kamaji reconcile the tenant until it is Ready"));
+    }
+
+    /**
+     * Reads and checks the authorities and the service-account key.
+     *
+     * @return texts by paths as {@code pki/ca.key}; holds secrets
+     */
+    public SortedMap<String, Octets> keys() {
+        ClusterObject cluster = require(Kind.SECRET, name + "-ca");
+        ClusterObject proxy = require(Kind.SECRET, name + "-front-proxy-ca-certificate");
+        ClusterObject accounts = require(Kind.SECRET, name + "-sa-certificate");
+        SortedMap<String, Octets> files = new TreeMap<>();
+        addAuthority(files, Authority.CLUSTER, cluster, "tls");
+        addAuthority(files, Authority.FRONT_PROXY, proxy, "front-proxy-ca");
+        ServiceAccountKey key = ServiceAccountKey.parse(entry(accounts, "sa.key"), entry(accounts, "sa.pub"));
+        files.put("pki/sa.key", Octets.utf8(key.privateKeyPem()));
+        files.put("pki/sa.pub", Octets.utf8(key.publicKeyPem()));
+        return files;
+    }
+
+    private void addAuthority(Map<String, Octets> files, Authority authority, ClusterObject secret, String stem) {
+        String certificate = entry(secret, stem + ".crt");
+        String key = entry(secret, stem + ".key");
+        ProvidedAuthority unused = ProvidedAuthority.parse(secret.id(), certificate, key, time.clock());
+        files.put("pki/" + authority.path() + ".crt", Octets.utf8(certificate));
+        files.put("pki/" + authority.path() + ".key", Octets.utf8(key));
+    }
+
+    private static String entry(ClusterObject secret, String entry) {
+        return secret.text("data", entry)
+                .map(encoded -> new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.ISO_8859_1))
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.PKI_DAMAGED,
+                        secret + " has no " + entry,
+                        "let a recent version of Kamaji reconcile the tenant"));
+    }
+
+    /** Has Kamaji leave the tenant alone. Without its finalizer it deletes no data, even if the annotation gets lost. */
+    public void pause(Lease lease) {
+        edit(
+                lease,
+                KamajiTenant.KIND,
+                name,
+                found -> found.with(found.annotation(KamajiTenant.PAUSED).orElse(PAUSED_HERE), PAUSE)
+                        .with(otherFinalizers(found).toList(), FINALIZERS));
+    }
+
+    /** Lets Kamaji go on, unless its object is being deleted. */
+    public void resume(Lease lease) {
+        edit(
+                lease,
+                KamajiTenant.KIND,
+                name,
+                found -> found.isDeleting()
+                        ? found
+                        : found.with(
+                                        found.annotation(KamajiTenant.PAUSED)
+                                                .filter(value -> !value.equals(PAUSED_HERE))
+                                                .orElse(null),
+                                        PAUSE)
+                                .with(
+                                        Stream.concat(Stream.of(DATA_FINALIZER), otherFinalizers(found))
+                                                .toList(),
+                                        FINALIZERS));
+    }
+
+    private static Stream<String> otherFinalizers(ClusterObject resource) {
+        return resource.texts(FINALIZERS).stream().filter(finalizer -> !finalizer.equals(DATA_FINALIZER));
+    }
+
+    /**
+     * Changes an object, if it is there.
+     *
+     * @return as stored
+     */
+    @CanIgnoreReturnValue
+    public Optional<ClusterObject> edit(Lease lease, Kind kind, String object, UnaryOperator<ClusterObject> change) {
+        return ConflictRetry.run(() -> objects.get(kind, object).map(found -> {
+            ClusterObject changed = change.apply(found);
+            return changed.equals(found) ? found : objects.replace(lease, changed);
+        }));
+    }
+
+    /**
+     * Frees the name that both Deployments have. The pods keep running, and their ReplicaSet keeps replacing them.
+     *
+     * @param labels those of the Deployment that is to go; one without them stays
+     */
+    public void orphanDeployment(Lease lease, Map<String, String> labels) {
+        objects.orphanAll(lease, Kind.DEPLOYMENT, labels);
+        await(
+                "the end of Deployment " + name,
+                "see whether the garbage collector of the under cluster runs, then reconcile the tenant",
+                () -> objects.get(Kind.DEPLOYMENT, name)
+                        .filter(ClusterObject::isDeleting)
+                        .isEmpty());
+    }
+
+    /** Waits until all replicas of Kamaji's Deployment are available. */
+    public void awaitAvailable() {
+        await(
+                "the pods of Kamaji's Deployment " + name,
+                "look at their events and logs, then reconcile the tenant",
+                () -> objects.get(Kind.DEPLOYMENT, name)
+                        .filter(found -> found.number("status", "availableReplicas")
+                                >= Math.max(1, found.number("spec", "replicas")))
+                        .isPresent());
+    }
+
+    /** {@return the pods of Kamaji's control plane, ending ones included} */
+    public List<ClusterObject> pods() {
+        return objects.listMetadata(Kind.POD, KamajiTenant.workloadLabels(name));
+    }
+
+    /**
+     * Deletes the ReplicaSets and pods of Kamaji's control plane.
+     *
+     * @param grace after which their programs are killed
+     * @param patience how long to wait for their end; a pod on a node that is gone never ends
+     */
+    public void stopPods(Lease lease, Duration grace, Duration patience) {
+        objects.orphanAll(lease, Kind.REPLICA_SET, KamajiTenant.workloadLabels(name));
+        long deadline = time.nanoTime() + patience.toNanos();
+        do {
+            pods().stream().filter(pod -> !pod.isDeleting()).forEach(pod -> objects.end(lease, pod, grace));
+            time.pause(POLL);
+        } while (!pods().isEmpty() && !time.left(deadline).isZero());
+    }
+
+    private void await(String what, String remedy, BooleanSupplier done) {
+        StepActivity.show("waiting for " + what);
+        long deadline = time.nanoTime() + LIMIT.toNanos();
+        while (!done.getAsBoolean()) {
+            if (time.left(deadline).isZero()) {
+                throw new HcpException(ErrorKind.TIMEOUT, "waited " + LIMIT + " for " + what, remedy);
+            }
+            time.pause(POLL);
+        }
+    }
+}

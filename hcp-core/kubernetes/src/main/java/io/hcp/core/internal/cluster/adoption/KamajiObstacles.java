@@ -1,0 +1,119 @@
+package io.hcp.core.internal.cluster.adoption;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.plan.Obstacle;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.spec.rules.TenantRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What keeps a tenant of Kamaji from being adopted, whatever its new description says. Pure. */
+public final class KamajiObstacles {
+
+    private final KamajiTenant tenant;
+    private final ClusterObject resource;
+    private final List<Obstacle> found = new ArrayList<>();
+
+    private KamajiObstacles(KamajiTenant tenant) {
+        this.tenant = tenant;
+        this.resource = tenant.resource();
+    }
+
+    /** Returns all obstacles. */
+    public static List<Obstacle> of(KamajiTenant tenant) {
+        KamajiObstacles obstacles = new KamajiObstacles(tenant);
+        obstacles.state();
+        obstacles.storage();
+        obstacles.exposure();
+        return List.copyOf(obstacles.found);
+    }
+
+    private void state() {
+        String status = resource.text("status", "kubernetesResources", "version", "status")
+                .orElse("unknown");
+        String version =
+                resource.text("spec", "kubernetes", "version").orElse("").replaceFirst("^v", "");
+        if (resource.isDeleting()) {
+            add("is being deleted", "take a snapshot of its etcd at once if its data is needed");
+        } else if (!status.equals("Ready")) {
+            add(
+                    "has status " + status,
+                    "wait until it is Ready; scale it up if it sleeps, and remove spec.writePermissions");
+        } else if (!version.equals(tenant.version())) {
+            add("is being upgraded to " + version, "wait until it runs that version");
+        }
+        resource.objects("metadata", "ownerReferences").stream()
+                .filter(owner -> Boolean.TRUE.equals(owner.get("controller")))
+                .forEach(owner -> add(
+                        "is controlled by %s %s, which would create it again"
+                                .formatted(owner.get("kind"), owner.get("name")),
+                        "delete that object with kubectl delete --cascade=orphan first"));
+    }
+
+    private void storage() {
+        String driver = resource.text("status", "storage", "driver").orElse("an unknown driver");
+        if (!driver.equals("etcd")) {
+            add(
+                    "stores in " + driver,
+                    "only tenants in etcd can be adopted; create a new tenant and move the workloads");
+        } else if (!TenantRules.isIdInEtcd(tenant.schema())) {
+            add(
+                    "has the key prefix \"" + tenant.schema() + "\", which cannot be a tenant id",
+                    "only prefixes of 3 to 63 lower-case letters, digits, hyphens and underscores can be adopted");
+        }
+        if (!resource.objects("spec", "dataStoreOverrides").isEmpty()) {
+            add(
+                    "stores some resources in another etcd",
+                    "remove spec.dataStoreOverrides, if these objects may be lost");
+        }
+        if (!tenant.values(KamajiTenant.API_SERVER, "encryption-provider-config")
+                .isEmpty()) {
+            add(
+                    "encrypts objects with keys of its own",
+                    "decrypt them first: put provider identity first, write the objects again, and remove --encryption-provider-config."
+                            + " Set spec.kubernetes.encryptionAtRest after the confirmation");
+        }
+    }
+
+    private void exposure() {
+        Stream.of("ingress", "gateway")
+                .filter(route -> !resource.object("spec", "controlPlane", route).isEmpty())
+                .forEach(route -> add(
+                        "is reached through a route that would be deleted with it",
+                        "create a copy of the route that leads to the port of its Service, and remove spec.controlPlane."
+                                + route));
+        if (tenant.service().objects("spec", "ports").size()
+                > (tenant.tunnelPort().isPresent() ? 2 : 1)) {
+            add(
+                    "has more ports in its Service",
+                    "give them a Service of their own, and remove spec.controlPlane.service.additionalPorts");
+        }
+        if (!tenant.service().texts("spec", "externalIPs").isEmpty()) {
+            add(
+                    "is reached at an external IP of its Service",
+                    "give that address a Service of its own, and remove spec.networkProfile.allowAddressAsExternalIP");
+        }
+        String address = tenant.flag(KamajiTenant.API_SERVER, "advertise-address");
+        if (!isReachedAt(address)) {
+            add(
+                    "advertises " + address + ", which is not an address of its Service",
+                    "such a tenant can be adopted only with serviceType NodePort");
+        }
+    }
+
+    private boolean isReachedAt(String address) {
+        ClusterObject service = tenant.service();
+        return switch (service.text("spec", "type").orElse("")) {
+            case "NodePort" -> !address.isEmpty();
+            case "LoadBalancer" ->
+                service.objects("status", "loadBalancer", "ingress").stream()
+                        .anyMatch(point -> address.equals(point.get("ip")));
+            default -> service.text("spec", "clusterIP").filter(address::equals).isPresent();
+        };
+    }
+
+    private void add(String problem, String remedy) {
+        found.add(new Obstacle(ErrorKind.BLOCKED, "Kamaji's tenant \"" + resource.name() + "\" " + problem, remedy));
+    }
+}

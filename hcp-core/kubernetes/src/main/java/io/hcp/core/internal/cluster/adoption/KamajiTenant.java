@@ -1,0 +1,117 @@
+package io.hcp.core.internal.cluster.adoption;
+
+import io.hcp.api.model.Port;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The objects of a tenant of Kamaji that an adoption changes or replaces.
+ *
+ * @param resource Kamaji's TenantControlPlane
+ * @param deployment its control plane
+ * @param service its Service, which the adopted tenant keeps
+ * @param authority the Secret of the cluster's authority, which the adopted tenant keeps
+ */
+public record KamajiTenant(
+        ClusterObject resource, ClusterObject deployment, ClusterObject service, ClusterObject authority) {
+
+    /** Kamaji's description of a tenant. Its name has the group, since the library's kind has the same name. */
+    public static final Kind KIND =
+            new Kind("kamaji.clastix.io/v1alpha1", "TenantControlPlane.kamaji.clastix.io", "tenantcontrolplanes", true);
+
+    /** Kamaji leaves a tenant alone that has this annotation, whatever its value. */
+    public static final String PAUSED = "kamaji.clastix.io/paused";
+
+    /** Names the tenant on all objects that Kamaji made for it. */
+    public static final String NAME_LABEL = "kamaji.clastix.io/name";
+
+    static final String API_SERVER = "kube-apiserver";
+    static final String CONTROLLER_MANAGER = "kube-controller-manager";
+    static final String TUNNEL_PORT = "konnectivity-server";
+
+    private static final Map<String, String> CONTAINERS =
+            Map.of("apiServer", API_SERVER, "controllerManager", CONTROLLER_MANAGER, "scheduler", "kube-scheduler");
+
+    /** {@return the labels of Kamaji's Deployment, and of its ReplicaSets and pods} */
+    public static Map<String, String> workloadLabels(String tenant) {
+        return Map.of(NAME_LABEL, tenant, "kamaji.clastix.io/component", "deployment");
+    }
+
+    /** {@return the version of Kubernetes that runs, without a leading {@code v}} */
+    String version() {
+        return resource.text("status", "kubernetesResources", "version", "version")
+                .orElse("")
+                .replaceFirst("^v", "");
+    }
+
+    /** {@return the name of the tenant's key prefix and role in etcd} */
+    public String schema() {
+        return flag(API_SERVER, "etcd-prefix").replaceFirst("^/", "");
+    }
+
+    /** {@return the value of a flag that a container runs with; empty text if it is not set} */
+    String flag(String container, String name) {
+        return values(container, name).stream().findFirst().orElse("");
+    }
+
+    List<String> values(String container, String name) {
+        String prefix = "--" + name + "=";
+        return arguments(deployment, container)
+                .filter(argument -> argument.startsWith(prefix))
+                .map(argument -> argument.substring(prefix.length()))
+                .toList();
+    }
+
+    /** {@return the port of the Service at which agents of the tunnel dial in} */
+    Optional<Port> tunnelPort() {
+        return service.objects("spec", "ports").stream()
+                .filter(port -> TUNNEL_PORT.equals(port.get("name")))
+                .map(port -> new Port((int) new ClusterObject(Kind.SERVICE, port).number("port")))
+                .findFirst();
+    }
+
+    /**
+     * Finds the flags that its user has set and that another Deployment lacks.
+     *
+     * @param next the Deployment that replaces Kamaji's
+     * @return for example {@code kube-apiserver --profiling}; no values, which may be secret
+     */
+    public List<String> flagsMissingIn(ClusterObject next) {
+        List<String> missing = new ArrayList<>();
+        new TreeMap<>(CONTAINERS).forEach((field, container) -> {
+            Set<String> kept =
+                    arguments(next, container).map(KamajiTenant::name).collect(Collectors.toSet());
+            resource.texts("spec", "controlPlane", "deployment", "extraArgs", field).stream()
+                    .map(KamajiTenant::name)
+                    .filter(name -> name.startsWith("--") && !kept.contains(name))
+                    .distinct()
+                    .forEach(name -> missing.add(container + " " + name));
+        });
+        return missing;
+    }
+
+    private static String name(String argument) {
+        return argument.split("[= ]", 2)[0];
+    }
+
+    private static Stream<String> arguments(ClusterObject deployment, String container) {
+        return deployment.objects("spec", "template", "spec", "containers").stream()
+                .filter(found -> container.equals(found.get("name")))
+                .map(found -> new ClusterObject(Kind.POD, found))
+                .flatMap(found -> Stream.concat(found.texts("command").stream(), found.texts("args").stream()));
+    }
+
+    /** Leaves out the authority's key. */
+    @Override
+    public String toString() {
+        return "KamajiTenant[" + resource + "]";
+    }
+}

@@ -1,0 +1,105 @@
+package io.hcp.core.internal.cluster.adoption;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.pki.SecretTexts;
+import io.hcp.core.internal.yaml.JsonText;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The Secret with copies of what an adoption changes, by which the tenant goes back to Kamaji.
+ *
+ * @param secret as it was read, or is to be stored
+ */
+public record SavedObjects(ClusterObject secret) {
+
+    private static final String RESOURCE = "tenantcontrolplane.json";
+    private static final String DEPLOYMENT = "deployment.json";
+    private static final String SERVICE = "service.json";
+    private static final String AUTHORITY = "ca.json";
+    private static final String ADDONS = "addons.json";
+
+    /**
+     * Copies a tenant's objects.
+     *
+     * @param empty the Secret without data
+     * @param tenant what to copy; its keys stay where they are
+     * @return the Secret to create
+     */
+    public static SavedObjects of(ClusterObject empty, KamajiTenant tenant) {
+        return new SavedObjects(empty)
+                .with(
+                        RESOURCE,
+                        tenant.resource()
+                                .with(null, "metadata", "managedFields")
+                                .tree())
+                .with(
+                        DEPLOYMENT,
+                        tenant.deployment()
+                                .with(null, "metadata", "managedFields")
+                                .tree())
+                .with(SERVICE, tenant.service().tree())
+                .with(AUTHORITY, tenant.authority().with(null, "data").tree());
+    }
+
+    /** {@return the copies among a tenant's Secrets, if it has any} */
+    public static Optional<SavedObjects> in(SecretTexts secrets) {
+        return secrets.adoption().map(SavedObjects::new);
+    }
+
+    /** {@return the objects as they were when Kamaji was paused} */
+    public KamajiTenant tenant() {
+        return new KamajiTenant(
+                new ClusterObject(KamajiTenant.KIND, require(RESOURCE)),
+                new ClusterObject(Kind.DEPLOYMENT, require(DEPLOYMENT)),
+                new ClusterObject(Kind.SERVICE, require(SERVICE)),
+                new ClusterObject(Kind.SECRET, require(AUTHORITY)));
+    }
+
+    /** {@return objects inside the tenant by path, see {@link AddonCopies}; empty if none of them is changed} */
+    public Optional<Map<String, Object>> addons() {
+        return secret.text("data", ADDONS).map(any -> require(ADDONS));
+    }
+
+    /** Adds the copies of objects inside the tenant. */
+    public SavedObjects withAddons(Map<String, Object> copies) {
+        return with(ADDONS, copies);
+    }
+
+    /** Removes the copies of objects inside the tenant. */
+    public SavedObjects withoutAddons() {
+        return new SavedObjects(secret.with(null, "data", ADDONS));
+    }
+
+    private SavedObjects with(String entry, Map<String, Object> tree) {
+        byte[] json = JsonText.write(tree).getBytes(StandardCharsets.UTF_8);
+        return new SavedObjects(secret.with(Base64.getEncoder().encodeToString(json), "data", entry));
+    }
+
+    private Map<String, Object> require(String entry) {
+        return secret.text("data", entry)
+                .map(encoded ->
+                        Models.read(new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8)))
+                .filter(tree -> !tree.isEmpty())
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.RECORD_DAMAGED,
+                        entry + " in " + secret + " is missing or damaged",
+                        "restore the Secret from a backup; or delete it, and confirm the adoption"));
+    }
+
+    /** Returns a copy without what the API server has set, so that it can be created again. */
+    public static ClusterObject creatable(ClusterObject copy) {
+        ClusterObject object = copy.with(null, "status");
+        for (String field : List.of("uid", "resourceVersion", "generation", "creationTimestamp")) {
+            object = object.with(null, "metadata", field);
+        }
+        return object;
+    }
+}
