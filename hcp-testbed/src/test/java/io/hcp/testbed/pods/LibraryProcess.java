@@ -20,7 +20,7 @@ import java.time.Duration;
  * A JVM of its own that applies, reconciles or deletes a tenant, says {@code done}, and then is there until it is killed. It kills itself
  * with SIGKILL at a point named as {@code begun STEP} or {@code done STEP}.
  */
-final class LibraryProcess {
+public final class LibraryProcess {
     static final String NEVER = "never";
 
     private static final Duration LIMIT = Duration.ofMinutes(6);
@@ -64,6 +64,12 @@ final class LibraryProcess {
             case "apply" ->
                 hcp.apply(Manifests.read(Files.readString(Path.of(argument)))).awaitReady(LIMIT);
             case "reconcile" -> hcp.reconcile(argument).await(LIMIT);
+            case "adopt" ->
+                hcp.adoptions()
+                        .start(Manifests.read(Files.readString(Path.of(argument))))
+                        .await(LIMIT);
+            case "hand-back" -> hcp.adoptions().handBack(argument).await(LIMIT);
+            case "confirm" -> hcp.adoptions().confirm(argument).await(LIMIT);
             case "resume" -> hcp.rotations().resume(argument).await(LIMIT);
             default -> hcp.delete(argument).await(LIMIT);
         }

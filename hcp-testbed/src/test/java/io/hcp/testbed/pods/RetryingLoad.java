@@ -21,6 +21,7 @@ public final class RetryingLoad implements AutoCloseable {
     private static final String CONFIG_MAPS = "/api/v1/namespaces/default/configmaps";
 
     private final TenantAccess access;
+    private final Duration limit;
     private final ScheduledExecutorService clients = Executors.newScheduledThreadPool(CLIENTS);
     private final AtomicInteger begun = new AtomicInteger();
     private final AtomicInteger repeated = new AtomicInteger();
@@ -29,7 +30,17 @@ public final class RetryingLoad implements AutoCloseable {
 
     /** Begins to send. */
     public RetryingLoad(ControlPlane tenant) {
-        access = TenantAccess.of(tenant);
+        this(TenantAccess.of(tenant), TenantAccess.LIMIT);
+    }
+
+    /** Begins to send, and gives up an attempt that has no answer within a limit. */
+    public RetryingLoad(String kubeconfig, Duration limit) {
+        this(TenantAccess.of(kubeconfig), limit);
+    }
+
+    private RetryingLoad(TenantAccess access, Duration limit) {
+        this.access = access;
+        this.limit = limit;
         for (int client = 0; client < CLIENTS; client++) {
             var unused = clients.scheduleAtFixedRate(
                     this::request, client * PERIOD_MILLIS / CLIENTS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
@@ -57,10 +68,11 @@ public final class RetryingLoad implements AutoCloseable {
                         "PATCH",
                         CONFIG_MAPS + "/" + name + "?fieldManager=load",
                         "application/apply-patch+yaml",
-                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + "}}");
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + "}}",
+                        limit);
                 written.add(name);
             } else {
-                access.send("GET", "/api/v1/namespaces/default", "application/json", "");
+                access.send("GET", "/api/v1/namespaces/default", "application/json", "", limit);
             }
             return true;
         } catch (IOException | RuntimeException e) {

@@ -4,7 +4,7 @@ import io.hcp.api.progress.HcpListener;
 import java.time.Duration;
 
 /** Prints steps, and knows which one runs. */
-final class StepLog implements HcpListener {
+public final class StepLog implements HcpListener {
     private volatile String running = "";
 
     String running() {
