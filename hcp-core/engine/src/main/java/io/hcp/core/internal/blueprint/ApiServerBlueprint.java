@@ -91,7 +91,7 @@ final class ApiServerBlueprint {
     /** The first one issues tokens. Those of the others are accepted, and so is their audience. */
     private List<String> serviceAccountIssuers() {
         KubernetesProfile kubernetes = input.tenant().kubernetes();
-        String own = "https://kubernetes.default.svc." + input.clusterDomain();
+        String own = Blueprint.defaultIssuer(input.clusterDomain());
         return Stream.of(
                         Stream.of(kubernetes.serviceAccountIssuer().orElse(own)),
                         kubernetes.acceptedServiceAccountIssuers().stream(),

@@ -88,4 +88,9 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
     public ComponentBlueprint of(Component component) {
         return Objects.requireNonNull(components.get(component), component::binaryName);
     }
+
+    /** {@return the issuer of service-account tokens of a tenant that names none, as kubeadm has it} */
+    public static String defaultIssuer(String clusterDomain) {
+        return "https://kubernetes.default.svc." + clusterDomain;
+    }
 }

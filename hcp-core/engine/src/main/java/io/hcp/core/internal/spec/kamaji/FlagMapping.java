@@ -2,6 +2,7 @@ package io.hcp.core.internal.spec.kamaji;
 
 import io.hcp.api.model.Component;
 import io.hcp.api.model.KubernetesVersion;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,7 @@ final class FlagMapping {
         String flag = "service-account-issuer";
         List<String> written = flags.take(flag).stream().distinct().toList();
         List<String> issuers = written.isEmpty() ? List.of(ISSUER) : written;
-        if (!issuers.get(0).equals("https://kubernetes.default.svc." + domain)) {
+        if (!issuers.get(0).equals(Blueprint.defaultIssuer(domain))) {
             translation.target.put(KUBERNETES + "serviceAccountIssuer", issuers.get(0), flags.path(flag));
             String keys = issuers.get(0).replaceFirst("/$", "") + "/openid/v1/jwks";
             if (flags.has("service-account-jwks-uri", keys)) {

@@ -4,6 +4,7 @@ import io.hcp.api.model.ClaimMapping;
 import io.hcp.api.model.ExtraMapping;
 import io.hcp.api.model.JwtIssuer;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.spec.form.Problems;
 import java.util.HashSet;
 import java.util.List;
@@ -53,8 +54,8 @@ public final class IssuerRules {
         if (issuers.size() > MAX_ISSUERS) {
             problems.add("TooManyIssuers", PATH, issuers.size(), "use at most " + MAX_ISSUERS);
         }
-        String own = "https://kubernetes.default.svc."
-                + tenant.networkProfile().clusterDomain().orElse("cluster.local");
+        String own =
+                Blueprint.defaultIssuer(tenant.networkProfile().clusterDomain().orElse("cluster.local"));
         Set<String> urls = new HashSet<>(Set.of(own));
         tenant.kubernetes().serviceAccountIssuer().ifPresent(urls::add);
         urls.addAll(tenant.kubernetes().acceptedServiceAccountIssuers());

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster.adoption;
 
-import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -53,7 +51,7 @@ public record AddonCopies(TenantConnection tenant) {
         for (TenantObject workload : workloads) {
             tenant.get(workload.path())
                     .flatMap(TemplateOwnership::transferred)
-                    .ifPresent(fields -> requireSuccess(
+                    .ifPresent(fields -> TenantConnection.require(
                             tenant.merge(workload.path(), Map.of("metadata", Map.of("managedFields", fields))),
                             "PATCH " + workload.path()));
         }
@@ -75,16 +73,7 @@ public record AddonCopies(TenantConnection tenant) {
             tenant.delete(path);
             tenant.create(path.substring(0, path.lastIndexOf('/')), copy);
         } else {
-            requireSuccess(answer, "PUT " + path);
-        }
-    }
-
-    private static void requireSuccess(HttpAnswer answer, String request) {
-        if (!answer.isSuccess()) {
-            throw new HcpException(
-                    ErrorKind.TENANT_API,
-                    request + " failed in the tenant: " + answer.problem(),
-                    "look at the tenant's admission policies and webhooks, then reconcile it");
+            TenantConnection.require(answer, "PUT " + path);
         }
     }
 }

@@ -12,6 +12,7 @@ import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.Port;
 import io.hcp.api.model.ProvidedAuthorities;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.plan.ServiceState;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record AdoptedDescription(KamajiTenant running) {
     public TenantControlPlane complete(TenantControlPlane written) {
         KubernetesProfile kubernetes = written.kubernetes();
         boolean hasOtherIssuer =
-                kubernetes.serviceAccountIssuer().isEmpty() && !issuer().equals(defaultIssuer(domain()));
+                kubernetes.serviceAccountIssuer().isEmpty() && !issuer().equals(Blueprint.defaultIssuer(domain()));
         AddonsProfile addons = written.addons();
         return written.withTenantId(written.tenantId().orElse(running.schema()))
                 .withNetworkProfile(complete(written.networkProfile()))
@@ -86,7 +87,8 @@ public record AdoptedDescription(KamajiTenant running) {
 
     private Stream<Optional<Problem>> identity(TenantControlPlane wanted) {
         KubernetesProfile kubernetes = wanted.kubernetes();
-        String own = defaultIssuer(wanted.networkProfile().clusterDomain().orElse(domain()));
+        String own =
+                Blueprint.defaultIssuer(wanted.networkProfile().clusterDomain().orElse(domain()));
         List<String> refused = issuers().stream()
                 .skip(1)
                 .filter(issuer -> !issuer.equals(own)
@@ -208,9 +210,5 @@ public record AdoptedDescription(KamajiTenant running) {
 
     private String issuer() {
         return running.flag(KamajiTenant.API_SERVER, "service-account-issuer");
-    }
-
-    private static String defaultIssuer(String domain) {
-        return "https://kubernetes.default.svc." + domain;
     }
 }

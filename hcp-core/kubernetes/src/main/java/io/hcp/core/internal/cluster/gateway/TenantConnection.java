@@ -101,8 +101,9 @@ public interface TenantConnection {
         }
     }
 
+    /** Returns the object of an answer, and throws unless the request has succeeded. */
     @CanIgnoreReturnValue
-    private static Map<String, Object> require(HttpAnswer answer, String request) {
+    static Map<String, Object> require(HttpAnswer answer, String request) {
         if (!answer.isSuccess()) {
             throw new HcpException(
                     ErrorKind.TENANT_API,
