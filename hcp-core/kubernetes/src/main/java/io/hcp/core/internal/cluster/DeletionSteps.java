@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.core.internal.cluster.plan.ClusterTask;
+import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -36,7 +37,8 @@ record DeletionSteps(StepContext step) {
         if (step.isPlanned(ClusterTask.EXCLUDE) || step.isPlanned(ClusterTask.WIPE)) {
             step.cache().stores().tenants().claim(step.approved().wanted());
         }
-        return removal().stopControlPlane(!stopsAllAtOnce());
+        boolean alone = !stopsAllAtOnce();
+        return removal().stopControlPlane(alone, alone || !step.isPlanned(ClusterTask.STOP_DATASTORE));
     }
 
     String stopDatastore() {
@@ -71,9 +73,10 @@ record DeletionSteps(StepContext step) {
     }
 
     String remove() {
-        requirePolicy();
-        step.cache().stores().tenants().leave(step.lease(), step.approved().wanted());
-        return removal().remove();
+        return removal().remove(own -> {
+            requirePolicy(own);
+            step.cache().stores().tenants().leave(step.lease(), step.approved().wanted());
+        });
     }
 
     String retain() {
@@ -87,10 +90,11 @@ record DeletionSteps(StepContext step) {
 
     /** The description can be edited until the tenant's object is gone: its policy may say by now that the data stays. */
     private void requirePolicy() {
-        step.cache()
-                .resource()
-                .read()
-                .map(own -> own.recordToDelete(own.isWhole() ? Optional.empty() : step.clusterAuthority())
+        requirePolicy(step.cache().resource().read());
+    }
+
+    private void requirePolicy(Optional<OwnObject> read) {
+        read.map(own -> own.recordToDelete(own.isWhole() ? Optional.empty() : step.clusterAuthority())
                         .spec()
                         .lifecycle())
                 .filter(now -> !now.equals(step.approved().wanted().lifecycle()))

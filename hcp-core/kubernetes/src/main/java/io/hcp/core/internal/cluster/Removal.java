@@ -7,7 +7,6 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.SecretTexts;
-import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.request.LastSnapshot;
@@ -21,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Takes a tenant away: clients before servers, what its object depends on before the object. */
 record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) {
@@ -41,28 +42,32 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
     /**
      * Ends the replicas. They are killed, since a Deployment would give them time to drain; where roles are older, they drain.
      *
-     * @param alone whether the datastore stays for a while, and is not to be evicted by others; otherwise it ends at the same time
+     * @param alone whether the datastore stays for a while, and is not to be evicted by others
+     * @param waits whether to wait for killed ones; otherwise {@link #stopDatastore} comes next, and waits for all pods
      */
-    String stopControlPlane(boolean alone) {
+    String stopControlPlane(boolean alone, boolean waits) {
         deleteBudgets(alone ? Map.of(ObjectMetadata.COMPONENT_LABEL, ObjectMetadata.CONTROL_PLANE) : Map.of());
         boolean kills = OptionalRequest.orElse(false, () -> {
             cluster.objects().orphanAll(lease, Kind.REPLICA_SET, cache.labels());
             return true;
         });
-        boolean all = kills && !alone && areClaimsWhole();
-        if (all) {
-            cluster.objects().orphanAll(lease, Kind.STATEFUL_SET, cache.labels());
-        }
+        // At once, before it creates another ReplicaSet: the pods of that would get their whole grace period.
         deleteAll(Kind.DEPLOYMENT);
         List<ClusterObject> pods = pods();
-        pods.stream().filter(pod -> !Members.isReplica(pod)).forEach(cache::seen); // they are next
-        List<ClusterObject> ending =
-                pods.stream().filter(pod -> all || Members.isReplica(pod)).toList();
         if (kills) {
-            ending.forEach(pod -> cluster.objects().end(lease, pod, GRACE));
+            kill(pods, Members::isReplica);
         }
-        awaitEnd(ending, Kind.DEPLOYMENT);
+        if (kills && !waits) {
+            pods.forEach(cache::seen);
+            return "its replicas were killed";
+        }
+        pods.stream().filter(pod -> !Members.isReplica(pod)).forEach(cache::seen); // they are next
+        awaitEnd(pods.stream().filter(Members::isReplica).toList(), Kind.DEPLOYMENT);
         return "no replica is left";
+    }
+
+    private void kill(List<ClusterObject> pods, Predicate<ClusterObject> which) {
+        pods.stream().filter(which).forEach(pod -> cluster.objects().end(lease, pod, GRACE));
     }
 
     /**
@@ -107,21 +112,15 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
         if (alone) {
             deleteBudgets(Map.of());
         }
-        deleteAll(Kind.STATEFUL_SET);
+        deleteAll(Kind.STATEFUL_SET); // not orphaned, which would leave its ControllerRevisions for ever
+        if (!alone) {
+            kill(cache.live(Kind.POD), Members::isMember);
+        }
         awaitEnd(cache.live(Kind.POD), Kind.STATEFUL_SET);
         for (List<ClusterObject> left = pods(); !left.isEmpty(); left = pods()) {
             awaitEnd(left, Kind.STATEFUL_SET); // made in the last moment, or not known before
         }
         return "no pod is left";
-    }
-
-    /**
-     * Whether the pods of etcd can end before it is certain that no data stays: a claim that others have deleted goes with its pod, and
-     * only the pods tell whether one that was made anew has data.
-     */
-    private boolean areClaimsWhole() {
-        VolumeClaims claims = VolumeClaims.of(cache.claims(), cache.resource().recordedVolumes());
-        return claims.deleted().isEmpty() && claims.renewed().isEmpty();
     }
 
     private List<ClusterObject> pods() {
@@ -158,14 +157,19 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
         }
     }
 
-    String remove() {
+    /**
+     * Deletes all that is left.
+     *
+     * @param first is given the tenant's object as it is now, before anything is deleted
+     */
+    String remove(Consumer<Optional<OwnObject>> first) {
         List<ClusterObject> secrets = cluster.objects().listMetadata(Kind.SECRET, cache.labels());
         List<ClusterObject> unique = new ArrayList<>(
                 secrets.stream().filter(secret -> !isReplaceable(secret)).toList());
         cluster.objects().listMetadata(Kind.VOLUME_CLAIM, cache.labels()).stream()
                 .filter(claim -> cache.names().isClaim(claim.name()))
                 .forEach(unique::add);
-        deleteFound(unique, Kind.SERVICE);
+        deleteWithServices(unique, first);
         secrets.stream()
                 .filter(Removal::isReplaceable)
                 .flatMap(secret -> secret.label(ObjectMetadata.COMPONENT_LABEL).stream())
@@ -186,16 +190,18 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
      * Deletes what nobody can make again as it was, Services with their addresses too, each by its uid. This process may have slept since
      * it was given the right to delete: what has the tenant's labels by then may be that of another one of its name.
      */
-    private void deleteFound(List<ClusterObject> found, Kind more) {
+    private void deleteWithServices(List<ClusterObject> found, Consumer<Optional<OwnObject>> first) {
         List<ClusterObject> all = new ArrayList<>(found);
-        all.addAll(cluster.objects().listMetadata(more, cache.labels()));
-        if (cache.resource().read().filter(own -> !own.object().isDeleting()).isPresent()) {
+        all.addAll(cluster.objects().listMetadata(Kind.SERVICE, cache.labels()));
+        Optional<OwnObject> now = cache.resource().read();
+        if (now.filter(own -> !own.object().isDeleting()).isPresent()) {
             throw new HcpException(
                     ErrorKind.CONFLICT,
                     "tenant \"%s\" was replaced by another one of the same name meanwhile"
                             .formatted(cache.names().tenant()),
                     "look at it as it is now, then decide again");
         }
+        first.accept(now);
         all.forEach(object -> cache.delete(lease, object));
     }
 
@@ -218,7 +224,7 @@ record Removal(TenantCache cache, UnderCluster cluster, Time time, Lease lease) 
         cluster.objects().list(Kind.SECRET, cache.labels()).stream()
                 .filter(secret -> !SecretTexts.isIrreplaceable(secret))
                 .forEach(secret -> cache.delete(lease, secret));
-        deleteFound(List.of(), Kind.SERVICE);
+        deleteWithServices(List.of(), own -> {});
         deleteAll(Kind.SERVICE_ACCOUNT);
         deleteNetworkPolicy();
         boolean data =
