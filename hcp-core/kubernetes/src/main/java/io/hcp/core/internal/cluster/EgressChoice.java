@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.NodeNetworks;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,7 @@ record EgressChoice(UnderCluster cluster) {
                             "unset",
                             "write the ranges of the under cluster's nodes and pods: its nodes cannot be read, or have no addresses"));
         }
-        return ranges.isEmpty() || !(isRestricted || mayRestrict())
+        return ranges.isEmpty() || !(isRestricted || mayRestrict(tenant.name()))
                 ? tenant
                 : tenant.withNetworkProfile(
                         network.withEgressPolicy(EgressPolicy.RESTRICTED).withUnderClusterCidrs(ranges));
@@ -53,9 +54,11 @@ record EgressChoice(UnderCluster cluster) {
                 : tenant;
     }
 
-    private boolean mayRestrict() {
+    /** Only the right is of interest: the label keeps the policies of other tenants out of the answer. */
+    private boolean mayRestrict(String tenant) {
         return OptionalRequest.orElse(false, () -> {
-            var unused = cluster.objects().list(Kind.NETWORK_POLICY, Map.of());
+            var unused =
+                    cluster.objects().listMetadata(Kind.NETWORK_POLICY, Map.of(ObjectMetadata.TENANT_LABEL, tenant));
             return true;
         });
     }

@@ -38,9 +38,12 @@ record OperationBaseline(
     /** Returns how the tenant stands while a description is carried out, which the present object may have or not. */
     OperationBaseline carryingOut(
             TenantControlPlane description, Optional<Finding> instead, Optional<ClusterObject> present) {
-        Optional<Map<String, Object>> spec = present.filter(object -> describes(object, description))
+        Optional<Map<String, Object>> known = carried.filter(before -> wanted.equals(Optional.of(description)));
+        // Each step calls this, and few change the spec: one that is known is not parsed again.
+        Optional<Map<String, Object>> spec = present.filter(object -> !known.equals(Optional.of(object.object("spec"))))
+                .filter(object -> describes(object, description))
                 .map(object -> object.object("spec"))
-                .or(() -> carried.filter(before -> wanted.equals(Optional.of(description))));
+                .or(() -> known);
         return new OperationBaseline(served, generation, Optional.of(description), spec, instead);
     }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +42,9 @@ final class FabricObjects implements ClusterObjects {
     private final Map<Kind, SharedWatch> watches = new ConcurrentHashMap<>();
     private final Map<Kind, SharedWatch> ends = new ConcurrentHashMap<>();
 
+    /** Each new tenant needs all nodes, which are megabytes in a large cluster. */
+    private final RecentAnswer<List<ClusterObject>> nodes;
+
     /**
      * Takes a namespace.
      *
@@ -50,6 +54,7 @@ final class FabricObjects implements ClusterObjects {
         this.rest = rest;
         this.namespace = namespace;
         this.later = later;
+        this.nodes = new RecentAnswer<>(rest::isBusy, later);
     }
 
     @Override
@@ -64,7 +69,8 @@ final class FabricObjects implements ClusterObjects {
 
     @Override
     public List<ClusterObject> list(Kind kind, Map<String, String> labels) {
-        return list(kind, LABELS, selector(labels), JSON, (page, item) -> item);
+        Supplier<List<ClusterObject>> request = () -> list(kind, LABELS, selector(labels), JSON, (page, item) -> item);
+        return kind.equals(Kind.NODE) && labels.isEmpty() ? nodes.get(request) : request.get();
     }
 
     @Override

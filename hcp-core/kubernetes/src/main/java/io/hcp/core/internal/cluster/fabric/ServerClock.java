@@ -17,7 +17,7 @@ final class ServerClock {
     private volatile @Nullable DateHeader last;
 
     /** A date, and when it arrived by the monotonic clock of this process. */
-    private record DateHeader(Instant date, long arrived) {}
+    private record DateHeader(String text, Instant date, long arrived) {}
 
     /** Takes the clocks of this process. */
     ServerClock(Time time) {
@@ -29,10 +29,14 @@ final class ServerClock {
         if (date == null) {
             return;
         }
+        DateHeader before = last;
         try {
-            Instant shown = ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
-                    .toInstant();
-            last = new DateHeader(shown.plus(HALF_A_SECOND), time.nanoTime());
+            Instant shown = before != null && before.text().equals(date) // as all answers of one second have
+                    ? before.date()
+                    : ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME)
+                            .toInstant()
+                            .plus(HALF_A_SECOND);
+            last = new DateHeader(date, shown, time.nanoTime());
         } catch (DateTimeParseException e) {
             return; // of a proxy, perhaps
         }
