@@ -336,6 +336,28 @@ class PodsMembersTest {
         assertAllHaveTheData(world, 1, "changed");
     }
 
+    @Test
+    void apply_tenantOfRevision5_getsLighterReplicasAndMembersEachWithTheirOwnRoll() {
+        UnderWorld world = created(ONE);
+        renderByRevision(world, 5);
+        List<String> before = members(world);
+        on(world.open(), hcp -> assertThat(hcp.plan(ONE).isEmpty()).isTrue());
+
+        TenantControlPlane flag = ONE.withControlPlane(c -> c.scheduler(s -> s.putExtraArg("v", "4")));
+        apply(world, flag);
+        assertThat(revision(world)).isEqualTo(6);
+        assertThat(members(world)).isEqualTo(before);
+
+        TenantControlPlane tuned = flag.withDataStore(d -> d.etcd(e -> e.snapshotCount(5_000L)));
+        on(
+                world.open(),
+                hcp -> assertThat(hcp.plan(tuned).steps())
+                        .extracting(PlanStep::id)
+                        .doesNotContain("roll control plane"));
+        apply(world, tuned);
+        assertThat(revision(world)).isEqualTo(7);
+    }
+
     /** Each change of the description brings the rules that change what it replaces anyway: replicas and agents first, members later. */
     @Test
     @Tag("data-safety")

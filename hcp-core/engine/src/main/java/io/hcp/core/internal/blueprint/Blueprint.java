@@ -26,9 +26,10 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
      * tenant's components would be takes a new number, beside the old rules. Since revision 2 watches end with the API
      * server instead of keeping it from ending. Since revision 3 a tunnel serves hundreds of agents. Since revision 4 members of
      * etcd in pods found a cluster only while a Secret names the founders. Since revision 5 replicas in pods have no local storage
-     * that keeps nodes from being drained, and API servers close connections as rarely as Kubernetes advises.
+     * that keeps nodes from being drained, and API servers close connections as rarely as Kubernetes advises. Since revision 6 replicas in
+     * pods cost less at rest, and since revision 7 members of etcd do.
      */
-    public static final int RENDER_REVISION = 5;
+    public static final int RENDER_REVISION = 7;
 
     /** The latest revision that the first version of this library knows. It leaves tenants with a later one alone. */
     public static final int FIRST_VERSIONS_REVISION = 2;

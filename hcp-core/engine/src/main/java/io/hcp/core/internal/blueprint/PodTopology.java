@@ -61,6 +61,15 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     /** The first revision with the fraction of {@code --goaway-chance} that Kubernetes advises. */
     private static final int WITH_ADVISED_GOAWAY = 5;
 
+    /** The first revision in which replicas cost less at rest. */
+    private static final int WITH_LIGHTER_REPLICAS = 6;
+
+    /** The same for members of etcd. It is a revision of its own, since most changes replace only the replicas. */
+    private static final int WITH_LIGHTER_MEMBERS = 7;
+
+    /** Where etcd serves its HTTP API, within its pod. */
+    private static final int ETCD_HTTP = 2382;
+
     /** Where etcd tells health and metrics without asking for a certificate, which the kubelet has none of. */
     private static final int ETCD_HEALTH = 2381;
 
@@ -124,10 +133,11 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     @Override
     public Map<String, String> flags(Component component, BlueprintInput input) {
         return switch (component) {
-            case ETCD -> etcd(input).values();
+            case ETCD -> etcd(input).add(etcdAtRest(input.revision()).values()).values();
             case KINE, KONNECTIVITY_SERVER -> Map.of();
             case KUBE_APISERVER -> apiServerFlags(input).values();
-            case KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER -> election().values();
+            case KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER ->
+                election(component, input.revision()).values();
         };
     }
 
@@ -150,6 +160,17 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
      */
     public static boolean hasSocketVolume(int revision) {
         return revision < WITHOUT_LOCAL_STORAGE;
+    }
+
+    /**
+     * Tells whether a program has the flags, environment and probes with which it costs less at rest.
+     *
+     * @param component the program
+     * @param revision the rules by which a tenant is rendered
+     * @return false for older ones
+     */
+    public static boolean isLighter(Component component, int revision) {
+        return revision >= (component == Component.ETCD ? WITH_LIGHTER_MEMBERS : WITH_LIGHTER_REPLICAS);
     }
 
     /**
@@ -212,16 +233,21 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
      * default that is the busiest thing in a tenant in which nothing happens. Renewing each 3 s instead of 2 takes a third of
      * it away, and changes nothing about how soon another replica takes over. Much longer would delay beginnings: who finds no
      * API server yet asks again only after this time.
+     *
+     * <p>The scheduler asks only once the API server is ready, and gives its Lease back when it ends. So its Lease lasts twice as
+     * long as by default, which delays a takeover after a crash.
      */
-    private static Flags election() {
-        return new Flags().set("leader-elect", "true").set("leader-elect-retry-period", "3s");
+    private static Flags election(Component component, int revision) {
+        Flags flags = new Flags().set("leader-elect", "true");
+        return component == Component.KUBE_SCHEDULER && isLighter(component, revision)
+                ? flags.set("leader-elect-lease-duration", "30s")
+                        .set("leader-elect-renew-deadline", "18s")
+                        .set("leader-elect-retry-period", "9s")
+                : flags.set("leader-elect-retry-period", "3s");
     }
 
     /**
-     * One description for all members. Its data is in a directory that etcd makes itself, with the rights it wants. The API
-     * server has some hundred watches of etcd, each of which is told by default of kubeadm every 5 s that nothing happened;
-     * what needs to know sooner asks since Kubernetes 1.31, and what is left, bookmarks that keep a client's place from
-     * being compacted away, is sent once a minute.
+     * One description for all members. Its data is in a directory that etcd makes itself, with the rights it wants.
      *
      * <p>What a member is told about the founders counts only as long as it has no data. One that has lost its data must not
      * found a cluster beside the one that has the tenant's: without the Secret the argument names nobody, and etcd ends.
@@ -237,7 +263,6 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
         return new Flags()
                 .set("name", POD)
                 .file("data-dir", ETCD_VOLUME.resolve("data"))
-                .set("watch-progress-notify-interval", "30s")
                 .set("listen-client-urls", url(any, client))
                 .set("advertise-client-urls", url(host(POD), client))
                 .set("listen-peer-urls", url(any, peer))
@@ -246,6 +271,23 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
                 .set("initial-cluster-token", input.tenant().tenantId())
                 .set("peer-skip-client-san-verification", "true")
                 .set("listen-metrics-urls", "http://" + any + ":" + ETCD_HEALTH);
+    }
+
+    /**
+     * With kubeadm's flags each of the API server's 70 watches gets a progress notification every 5 s. Since Kubernetes 1.31
+     * it asks for one when it needs it, so the interval only has to keep a watch ahead of the compaction, which leaves 5 minutes.
+     *
+     * <p>With HTTP on a port of its own, gRPC uses its own transport instead of Go's HTTP server, as etcd advises. The batch interval
+     * is a timer that also runs at rest. It does not affect durability: a write is acknowledged when it is in the log.
+     */
+    private static Flags etcdAtRest(int revision) {
+        if (!isLighter(Component.ETCD, revision)) {
+            return new Flags().set("watch-progress-notify-interval", "30s");
+        }
+        return new Flags()
+                .set("watch-progress-notify-interval", "2m")
+                .set("listen-client-http-urls", url(Blueprint.LOOPBACK.toString(), ETCD_HTTP))
+                .set("backend-batch-interval", "500ms");
     }
 
     /**

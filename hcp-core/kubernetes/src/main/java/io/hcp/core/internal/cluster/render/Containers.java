@@ -30,8 +30,9 @@ import java.util.TreeMap;
  * Containers of the programs.
  *
  * @param profile the description, with its defaults resolved
+ * @param revision the rules by which they are rendered, see {@link io.hcp.core.internal.blueprint.Blueprint#RENDER_REVISION}
  */
-record Containers(ControlPlaneProfile profile) {
+record Containers(ControlPlaneProfile profile, int revision) {
     private static final Duration DEFAULT_STARTUP = Duration.ofMinutes(5);
     private static final String POD_VARIABLE = "POD_NAME";
 
@@ -53,12 +54,13 @@ record Containers(ControlPlaneProfile profile) {
                 .withSecurityContext(security(program))
                 // What a program says at its end is in its log; nobody has to write a file for it.
                 .withTerminationMessagePolicy("FallbackToLogsOnError");
-        Probes.add(container, component, profile.startupTimeout().orElse(DEFAULT_STARTUP));
+        Probes.of(program, revision)
+                .add(container, component, profile.startupTimeout().orElse(DEFAULT_STARTUP));
         return container;
     }
 
-    private static List<EnvVar> environment(ComponentBlueprint component, ResourceProfile resources) {
-        List<EnvVar> environment = new ArrayList<>(GoRuntime.environment(component.component(), resources));
+    private List<EnvVar> environment(ComponentBlueprint component, ResourceProfile resources) {
+        List<EnvVar> environment = new ArrayList<>(GoRuntime.environment(component.component(), resources, revision));
         if (component.arguments().stream().anyMatch(argument -> argument.contains(PodTopology.POD))) {
             environment.add(new EnvVarBuilder()
                     .withName(POD_VARIABLE)

@@ -203,7 +203,7 @@ public record ControlPlaneObjects(
 
     private Container container(ComponentBlueprint component) {
         Component program = component.component();
-        Containers containers = new Containers(profile);
+        Containers containers = new Containers(profile, blueprint.revision());
         ContainerBuilder container =
                 containers.container(component, resources(program)).withVolumeMounts(Containers.files(program));
         if (hasSocketVolume() && (SIDECARS.contains(program) || program == Component.KUBE_APISERVER)) {

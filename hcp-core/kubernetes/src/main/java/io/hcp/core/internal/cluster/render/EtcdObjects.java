@@ -203,7 +203,7 @@ public record EtcdObjects(ObjectMetadata frame, TenantControlPlane tenant, Compo
                 .withName(Volumes.DATA)
                 .withMountPath(PodTopology.ETCD_VOLUME.toString())
                 .build();
-        Containers containers = new Containers(tenant.controlPlane());
+        Containers containers = new Containers(tenant.controlPlane(), revision);
         ContainerBuilder container = containers
                 .container(etcd, profile().resources())
                 .withVolumeMounts(Containers.files(Component.ETCD), data);

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.Cpu;
 import io.hcp.api.model.ResourceProfile;
+import io.hcp.core.internal.blueprint.PodTopology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +24,16 @@ final class GoRuntime {
 
     /**
      * How much the heap may grow until it is collected again, in percent of what is in use. Collecting more often costs a
-     * busy API server some 10 % of its processor time and saves a quarter of its memory, which is what limits how many
-     * tenants a node has room for.
+     * busy API server processor time and saves more than a quarter of its memory, which is what limits how many tenants a node
+     * has room for.
      */
-    private static final int GROWTH_PERCENT = 30;
+    private static final int GROWTH_PERCENT = 20;
+
+    /** More for etcd, whose answers everything waits for, and whose heap is small. */
+    private static final int ETCD_GROWTH_PERCENT = 50;
+
+    /** That of older revisions, which leave etcd with Go's default. */
+    private static final int OLDER_GROWTH_PERCENT = 30;
 
     /** How far above its request a program may run in parallel. */
     private static final int BURST = 4;
@@ -35,10 +42,12 @@ final class GoRuntime {
 
     private GoRuntime() {}
 
-    static List<EnvVar> environment(Component component, ResourceProfile resources) {
+    static List<EnvVar> environment(Component component, ResourceProfile resources, int revision) {
         List<EnvVar> environment = new ArrayList<>();
-        if (component != Component.ETCD) { // whose answers everything waits for, and whose heap is small
-            environment.add(variable("GOGC", GROWTH_PERCENT));
+        if (PodTopology.isLighter(component, revision)) {
+            environment.add(variable("GOGC", component == Component.ETCD ? ETCD_GROWTH_PERCENT : GROWTH_PERCENT));
+        } else if (component != Component.ETCD) {
+            environment.add(variable("GOGC", OLDER_GROWTH_PERCENT));
         }
         environment.add(variable("GOMAXPROCS", threads(component, resources)));
         resources

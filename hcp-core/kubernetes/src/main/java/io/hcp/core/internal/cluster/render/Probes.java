@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.blueprint.ComponentBlueprint;
 import io.hcp.core.internal.blueprint.HealthCheck;
+import io.hcp.core.internal.blueprint.PodTopology;
 import java.time.Duration;
 
 /**
@@ -16,9 +17,9 @@ import java.time.Duration;
  *
  * <p>A start is looked at every second, for as long as the description allows. The kubelet asks for readiness at once when a
  * start is over, so a pod is ready within a second of its API server. From then on each look costs a TLS handshake: readiness
- * is asked for every 2 s, which takes an API server that hangs out of rotation within 6 s at the latest, and whether a
- * container has to be killed every 10 s, with patience: a kill helps only against a deadlock. One that has not answered for
- * {@link #LIVENESS_FAILURES} looks has no requests to finish either, and gets a short time to end, so that a replica that
+ * is asked for every 10 s, which takes an API server that hangs out of rotation within 22 s at the latest, and whether a
+ * container has to be killed every 25 s, with patience: a kill helps only against a deadlock. One that has not answered for
+ * {@link #HUNG_SECONDS} has no requests to finish either, and gets a short time to end, so that a replica that
  * hangs is replaced within two minutes.
  *
  * <p>An API server that has begun is not killed because etcd does not answer: it goes out of rotation by its readiness, and
@@ -27,8 +28,12 @@ import java.time.Duration;
  * <p>Controller manager and scheduler have no readiness, since they would take the API server of their pod with them: who of
  * the replicas works is decided by a Lease. Their health does not ask the API server. One that led and could not renew its
  * Lease ends by itself, as these programs do; one that waits for its turn stays as it is.
+ *
+ * @param readinessPeriod in seconds
+ * @param livenessPeriod in seconds
+ * @param readinessQuery what is left out of the readiness of an API server
  */
-final class Probes {
+record Probes(int readinessPeriod, int livenessPeriod, String readinessQuery) {
     /** How long kube-proxies are given before the API server itself is told to end. */
     static final Duration LEAVING = Duration.ofSeconds(5);
 
@@ -42,10 +47,10 @@ final class Probes {
     static final long ETCD_ENDING_SECONDS = 30;
 
     private static final int STARTUP_PERIOD = 1;
-    private static final int READINESS_PERIOD = 2;
+    private static final int READINESS_WAIT = 2;
     private static final int READINESS_FAILURES = 2;
-    private static final int LIVENESS_PERIOD = 10;
-    private static final int LIVENESS_FAILURES = 6;
+    private static final int HUNG_SECONDS = 60;
+    private static final int SECONDS_PER_GIBIBYTE = 30;
     private static final long HUNG_ENDING_SECONDS = 15;
 
     private static final long GIBIBYTE = 1L << 30;
@@ -56,12 +61,18 @@ final class Probes {
     /** A machine that is short of everything answers late. */
     private static final int TIMEOUT = 10;
 
-    /** What an API server cannot help: a query of its {@code /livez}. */
+    /** A query of an API server's probes. Its readiness still asks etcd, by the check {@code etcd-readiness}. */
     private static final String NOT_ETCD = "?exclude=etcd";
 
-    private Probes() {}
+    static Probes of(Component component, int revision) {
+        if (!PodTopology.isLighter(component, revision)) {
+            return new Probes(2, 10, "");
+        }
+        // Whether a member of etcd may be evicted depends on the readiness of the others.
+        return component == Component.KUBE_APISERVER ? new Probes(10, 25, NOT_ETCD) : new Probes(5, 25, "");
+    }
 
-    static void add(ContainerBuilder container, ComponentBlueprint drawn, Duration startup) {
+    void add(ContainerBuilder container, ComponentBlueprint drawn, Duration startup) {
         Component component = drawn.component();
         HealthCheck health = drawn.health();
         Scheme scheme = component == Component.ETCD || health.plain() ? Scheme.HTTP : Scheme.HTTPS;
@@ -97,26 +108,27 @@ final class Probes {
                 .build();
     }
 
-    private static Probe readiness(Scheme scheme, HealthCheck health) {
-        return probe(scheme, health, health.ready(), READINESS_PERIOD)
+    private Probe readiness(Scheme scheme, HealthCheck health) {
+        return probe(scheme, health, health.ready() + readinessQuery, readinessPeriod)
                 .withFailureThreshold(READINESS_FAILURES)
-                .withTimeoutSeconds(READINESS_PERIOD)
+                .withTimeoutSeconds(READINESS_WAIT)
                 .build();
     }
 
     /** A member answers nobody while it gives free space back: on a slow disk that takes 30 s for each GiB. */
     private static int patience(ComponentBlueprint etcd) {
         long quota = Long.parseLong(etcd.flags().getOrDefault("quota-backend-bytes", "0"));
-        return Math.max(LIVENESS_FAILURES, (int) (3 * ((quota + GIBIBYTE - 1) / GIBIBYTE)));
+        return Math.max(HUNG_SECONDS, (int) (SECONDS_PER_GIBIBYTE * ((quota + GIBIBYTE - 1) / GIBIBYTE)));
     }
 
-    private static Probe liveness(Scheme scheme, HealthCheck health, String path) {
-        return liveness(scheme, health, path, LIVENESS_FAILURES);
+    private Probe liveness(Scheme scheme, HealthCheck health, String path) {
+        return liveness(scheme, health, path, HUNG_SECONDS);
     }
 
-    private static Probe liveness(Scheme scheme, HealthCheck health, String path, int failures) {
-        return probe(scheme, health, path, LIVENESS_PERIOD)
-                .withFailureThreshold(failures)
+    /** From the first failed probe to the timeout of the last one, at least the given time passes. */
+    private Probe liveness(Scheme scheme, HealthCheck health, String path, int hungSeconds) {
+        return probe(scheme, health, path, livenessPeriod)
+                .withFailureThreshold(1 + (int) Math.ceil((double) (hungSeconds - TIMEOUT) / livenessPeriod))
                 .withTimeoutSeconds(TIMEOUT)
                 .withTerminationGracePeriodSeconds(HUNG_ENDING_SECONDS)
                 .build();

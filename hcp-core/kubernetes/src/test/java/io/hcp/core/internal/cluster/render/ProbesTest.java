@@ -36,6 +36,6 @@ class ProbesTest {
     @ValueSource(strings = {"1.34.0", "1.37.0"})
     void readiness_whatServes_isAsked(String version) {
         assertThat(paths(version, Container::getReadinessProbe))
-                .isEqualTo(Map.of("kube-apiserver", "/readyz", "etcd", "/readyz"));
+                .isEqualTo(Map.of("kube-apiserver", "/readyz?exclude=etcd", "etcd", "/readyz"));
     }
 }

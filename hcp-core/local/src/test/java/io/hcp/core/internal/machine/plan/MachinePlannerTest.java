@@ -217,7 +217,7 @@ class MachinePlannerTest {
 
         assertObstacles(
                 model.plan(ACME),
-                "BLOCKED: tenant \"acme\" is kept by rules of revision 6, and this library knows those up to 5. Remedy:"
+                "BLOCKED: tenant \"acme\" is kept by rules of revision 8, and this library knows those up to 7. Remedy:"
                         + " use the version of this library that it was changed with, or a later one; this one can still take snapshots of it",
                 "PKI_DAMAGED: the certificates of tenant \"acme\" are gone but its datastore is there. Remedy: restore its"
                         + " directory pki from a backup, or the tenant from a snapshot, which has them: a new CA would lock"
