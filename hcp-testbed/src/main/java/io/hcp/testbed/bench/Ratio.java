@@ -21,7 +21,13 @@ public record Ratio(List<Double> ours, List<Double> theirs) {
         return median(ours) / median(theirs);
     }
 
-    private static double median(List<Double> values) {
+    /**
+     * Returns the median.
+     *
+     * @param values at least one
+     * @return the middle one, or the mean of the two in the middle
+     */
+    public static double median(List<Double> values) {
         List<Double> sorted = values.stream().sorted().toList();
         int middle = sorted.size() / 2;
         return sorted.size() % 2 == 1 ? sorted.get(middle) : (sorted.get(middle - 1) + sorted.get(middle)) / 2;

@@ -85,9 +85,21 @@ public record AuditedRequests(Map<String, Integer> kinds, Set<String> objects) {
         }
     }
 
+    public int all() {
+        return kinds.values().stream().mapToInt(Integer::intValue).sum();
+    }
+
+    /** Those that create, change or delete something. */
+    public int writes() {
+        return kinds.entrySet().stream()
+                .filter(kind -> !kind.getKey().matches("(get|list|watch) .*"))
+                .mapToInt(Map.Entry::getValue)
+                .sum();
+    }
+
     /** All but those of {@link #beside}. */
     public int counted() {
-        return kinds.values().stream().mapToInt(Integer::intValue).sum() - beside();
+        return all() - beside();
     }
 
     /** Requests that come with time and not with objects. */

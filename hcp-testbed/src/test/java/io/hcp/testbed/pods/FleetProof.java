@@ -102,7 +102,8 @@ class FleetProof {
         all.forEach(tenant -> tenant.awaitReady(LIMIT));
         load = new PacedLoad(TenantAccess.of(all.get(all.size() - 1)), PER_SECOND);
         all.forEach(tenant -> processes.put(
-                tenant.spec().name(), IdleCost.of(tenant.spec().name()).pids()));
+                tenant.spec().name(),
+                List.copyOf(TenantProcesses.of(tenant.spec().name()).values())));
     }
 
     private static TenantControlPlane described(String name) {

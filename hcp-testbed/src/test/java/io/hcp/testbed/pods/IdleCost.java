@@ -1,104 +1,72 @@
 package io.hcp.testbed.pods;
 
+import static org.awaitility.Awaitility.await;
+
+import io.hcp.testbed.bench.Ratio;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What the processes of one tenant take from the machine: processor time over a while, and resident memory at its end. */
-final class IdleCost {
-    private static final double SECONDS_PER_MINUTE = 60;
-    private static final Pattern POD = Pattern.compile("pod[0-9a-f]{8}[-_][-_0-9a-f]{27}");
+/**
+ * What a program, or all four of a tenant, take from the machine at rest.
+ *
+ * @param millicores processor time
+ * @param wakeUps how often in a second a thread gets a processor
+ * @param own MiB of anonymous memory
+ * @param resident MiB with the text of the program, which is in memory once for all tenants of a node
+ */
+record IdleCost(double millicores, double wakeUps, double own, double resident) {
+    private static final int SAMPLES = 24;
 
-    private final String tenant;
-    private final Map<String, Program> processes = new TreeMap<>();
-    private long begun;
-    private double minutes;
-
-    /** One component; memory in MiB. */
-    private static final class Program {
-        final long pid;
-        Duration before = Duration.ZERO;
-        double perMinute;
-        double resident;
-        double anonymous;
-
-        Program(long pid) {
-            this.pid = pid;
-        }
-
-        Duration used() {
-            return ProcessHandle.of(pid).orElseThrow().info().totalCpuDuration().orElseThrow();
-        }
-    }
-
-    private IdleCost(String tenant) {
-        this.tenant = tenant;
-    }
-
-    /** Finds the processes of a tenant by what only its own are told. */
-    static IdleCost of(String tenant) {
-        IdleCost cost = new IdleCost(tenant);
-        Map<Long, List<String>> all =
-                ProcessHandle.allProcesses().collect(Collectors.toMap(ProcessHandle::pid, TenantPods::commandLine));
-        String pod = all.entrySet().stream()
-                .filter(one -> one.getValue().contains("kube-apiserver"))
-                .filter(one -> one.getValue().stream().anyMatch(word -> word.contains("://" + tenant + "-etcd-0.")))
-                .map(one -> pod(one.getKey()))
-                .findFirst()
-                .orElseThrow();
-        all.forEach((pid, words) -> {
-            boolean inPod = List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
-                            .contains(words.isEmpty() ? "" : words.get(0))
-                    && pod(pid).equals(pod);
-            if (inPod || words.stream().anyMatch(word -> word.startsWith("--initial-cluster=" + tenant + "-etcd-0="))) {
-                cost.processes.put(words.get(0), new Program(pid));
+    /** Measures processes side by side. Memory is the mean of samples, since it rises and falls with garbage collection. */
+    static Map<Long, IdleCost> measure(Collection<Long> pids, Duration duration) {
+        Map<Long, IdleCost> costs = new HashMap<>();
+        long begun = System.nanoTime();
+        Map<Long, double[]> before = pids.stream().collect(Collectors.toMap(pid -> pid, IdleCost::scheduled));
+        for (int i = 0; i < SAMPLES; i++) {
+            pass(duration.dividedBy(SAMPLES));
+            for (long pid : pids) {
+                IdleCost sample =
+                        new IdleCost(0, 0, status(pid, "RssAnon:") / SAMPLES, status(pid, "VmRSS:") / SAMPLES);
+                costs.merge(pid, sample, IdleCost::plus);
             }
-        });
-        if (cost.processes.size() != 4) {
-            throw new IllegalStateException("of " + tenant + " there are " + cost.processes.keySet());
         }
-        return cost;
+        double seconds = (System.nanoTime() - begun) / 1e9;
+        before.forEach((pid, earlier) -> {
+            double[] now = scheduled(pid);
+            IdleCost used = new IdleCost((now[0] - earlier[0]) / 1e6 / seconds, (now[2] - earlier[2]) / seconds, 0, 0);
+            costs.merge(pid, used, IdleCost::plus);
+        });
+        return costs;
     }
 
-    /** The pod that a process belongs to; empty if it has ended. */
-    private static String pod(long pid) {
-        try {
-            return POD.matcher(Files.readString(Path.of("/proc/" + pid + "/cgroup")))
-                    .results()
-                    .map(MatchResult::group)
-                    .findFirst()
-                    .orElse("");
+    static void pass(Duration time) {
+        await().atMost(time.plusMinutes(1)).pollDelay(time).until(() -> true);
+    }
+
+    /** The columns of {@code schedstat} for all threads: nanoseconds run, nanoseconds waited, and times run. Go ends no threads. */
+    private static double[] scheduled(long pid) {
+        double[] sums = new double[3];
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
+            for (Path thread : threads.toList()) {
+                String[] columns =
+                        Files.readString(thread.resolve("schedstat")).strip().split(" ", -1);
+                Arrays.setAll(sums, i -> sums[i] + Double.parseDouble(columns[i]));
+            }
         } catch (IOException e) {
-            return "";
+            throw new UncheckedIOException(e);
         }
-    }
-
-    /** The processes, in the order of their programs' names. */
-    List<Long> pids() {
-        return processes.values().stream().map(process -> process.pid).toList();
-    }
-
-    void begin() {
-        begun = System.nanoTime();
-        processes.values().forEach(process -> process.before = process.used());
-    }
-
-    void end() {
-        minutes = (System.nanoTime() - begun) / 1e9 / SECONDS_PER_MINUTE;
-        processes.values().forEach(process -> {
-            process.perMinute = process.used().minus(process.before).toMillis() / 1e3 / minutes;
-            process.resident = status(process.pid, "VmRSS:");
-            process.anonymous = status(process.pid, "RssAnon:");
-        });
+        return sums;
     }
 
     private static double status(long pid, String row) {
@@ -112,39 +80,27 @@ final class IdleCost {
         }
     }
 
-    /** Seconds of processor a minute. */
-    double processor() {
-        return processes.values().stream()
-                .mapToDouble(process -> process.perMinute)
-                .sum();
+    static IdleCost median(List<IdleCost> costs) {
+        return new IdleCost(
+                Ratio.median(costs.stream().map(IdleCost::millicores).toList()),
+                Ratio.median(costs.stream().map(IdleCost::wakeUps).toList()),
+                Ratio.median(costs.stream().map(IdleCost::own).toList()),
+                Ratio.median(costs.stream().map(IdleCost::resident).toList()));
     }
 
-    /** MiB that are nobody else's. */
-    double own() {
-        return processes.values().stream()
-                .mapToDouble(program -> program.anonymous)
-                .sum();
-    }
-
-    /** Resident MiB, with the text of programs that other tenants of the node run as well. */
-    double resident() {
-        return processes.values().stream()
-                .mapToDouble(process -> process.resident)
-                .sum();
+    IdleCost plus(IdleCost other) {
+        return new IdleCost(
+                millicores + other.millicores, wakeUps + other.wakeUps, own + other.own, resident + other.resident);
     }
 
     @Override
     public String toString() {
-        return tenant + ": "
-                + processes.entrySet().stream()
-                        .map(one -> String.format(
-                                Locale.ROOT,
-                                "%s %.2f s/min, %.0f MiB (%.0f its own)",
-                                one.getKey(),
-                                one.getValue().perMinute,
-                                one.getValue().resident,
-                                one.getValue().anonymous))
-                        .collect(Collectors.joining("; "))
-                + String.format(Locale.ROOT, "; in all %.2f s/min, %.0f MiB", processor(), resident());
+        return String.format(
+                Locale.ROOT,
+                "%5.1f mCPU, %4.0f wake-ups/s, %3.0f MiB of its own, %3.0f resident",
+                millicores,
+                wakeUps,
+                own,
+                resident);
     }
 }

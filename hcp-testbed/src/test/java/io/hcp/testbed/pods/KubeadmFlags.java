@@ -74,6 +74,7 @@ final class KubeadmFlags {
                 .toList());
         for (Probe probe : probes(container)) {
             probe.setPeriodSeconds(PERIOD);
+            probe.getHttpGet().setPath(probe.getHttpGet().getPath().replace("/readyz?exclude=etcd", "/readyz"));
         }
     }
 

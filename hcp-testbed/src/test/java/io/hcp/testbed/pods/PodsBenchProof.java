@@ -2,7 +2,6 @@ package io.hcp.testbed.pods;
 
 import static io.hcp.testbed.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,25 +17,12 @@ import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
 import io.hcp.testbed.under.UnderCluster;
 import io.hcp.testbed.under.UnderClusterExtension;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -54,9 +40,8 @@ class PodsBenchProof {
     private static final String NAMESPACE = "tenants";
     private static final String NAME = "bench";
     private static final String ADDRESS = "10.203.240.90";
-    private static final URI READY = URI.create("https://" + ADDRESS + ":6443/readyz");
+    private static final String SERVER = "https://" + ADDRESS + ":6443";
     private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final Duration POLL = Duration.ofMillis(50);
     private static final int RUNS = 5; // odd, for the median
 
     /** All that is not said is the default: two replicas, a load balancer, one member of etcd. */
@@ -147,18 +132,14 @@ class PodsBenchProof {
         try (Tenants tenants = new Tenants(cluster, NAMESPACE, name)) {
             long begun = System.nanoTime();
             ControlPlane made = tenants.hcp().apply(TENANT);
-            awaitReadyz(() -> Optional.ofNullable(client.secrets()
-                            .inNamespace(NAMESPACE)
-                            .withName(NAME + "-ca")
-                            .get())
-                    .map(StoredManifests::certificate));
+            new ReadyzClient(StoredManifests.awaitAuthority(client, NAMESPACE, NAME)).awaitReady(SERVER);
             double seconds = since(begun);
             made.awaitReady(LIMIT);
             double whole = since(begun);
             AuditedRequests requests = AuditedRequests.of(cluster.auditLog(), Tenants.AGENT + name);
             StoredManifests manifests = StoredManifests.of(client, NAMESPACE, NAME);
             tenants.hcp().delete(NAME).await(LIMIT);
-            awaitNothing();
+            StoredManifests.awaitNothing(client, NAMESPACE, NAME);
             return new Run(seconds, whole, requests, manifests);
         }
     }
@@ -170,64 +151,15 @@ class PodsBenchProof {
                 new KubernetesClientBuilder().withConfig(config).build()) {
             long begun = System.nanoTime();
             manifests.create(plain);
-            awaitReadyz(() -> Optional.of(manifests.authority(NAME)));
+            new ReadyzClient(manifests.authority(NAME)).awaitReady(SERVER);
             double seconds = since(begun);
             manifests.delete(client, NAMESPACE, NAME);
-            awaitNothing();
+            StoredManifests.awaitNothing(client, NAMESPACE, NAME);
             return seconds;
         }
     }
 
     private static double since(long begun) {
         return (System.nanoTime() - begun) / 1e9;
-    }
-
-    private void awaitNothing() {
-        await().atMost(LIMIT)
-                .pollInterval(Duration.ofMillis(500))
-                .untilAsserted(() -> assertThat(StoredManifests.left(client, NAMESPACE, NAME))
-                        .isEmpty());
-    }
-
-    /** Asks through the Service, from this machine, until the answer is that the tenant is ready. */
-    private static void awaitReadyz(Supplier<Optional<String>> authority) {
-        List<HttpClient> http = new ArrayList<>(1);
-        await().atMost(LIMIT).pollDelay(Duration.ZERO).pollInterval(POLL).until(() -> {
-            if (http.isEmpty()) {
-                authority.get().map(PodsBenchProof::trusting).ifPresent(http::add);
-            }
-            return !http.isEmpty() && isReady(http.get(0));
-        });
-    }
-
-    private static boolean isReady(HttpClient http) throws InterruptedException {
-        HttpRequest request =
-                HttpRequest.newBuilder(READY).timeout(Duration.ofSeconds(1)).build();
-        try {
-            return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
-        } catch (IOException e) {
-            return false; // nobody answers yet
-        }
-    }
-
-    private static HttpClient trusting(String certificate) {
-        try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            byte[] pem = certificate.getBytes(StandardCharsets.UTF_8);
-            store.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(pem)));
-            TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext tls = SSLContext.getInstance("TLS");
-            tls.init(null, trust.getTrustManagers(), null);
-            return HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .sslContext(tls)
-                    .connectTimeout(Duration.ofMillis(200))
-                    .build();
-        } catch (GeneralSecurityException | IOException e) {
-            throw new IllegalStateException("the tenant's CA cannot be used", e);
-        }
     }
 }

@@ -4,137 +4,180 @@ import static io.hcp.testbed.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.proof.Figure;
 import io.hcp.testbed.proof.Proof;
 import io.hcp.testbed.under.UnderClusterExtension;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Proof(
         name = "pods-idle",
-        shows = "what an idle tenant costs beside the same programs with kubeadm's flags and probes each 10 s",
-        minutes = 20,
+        shows =
+                "what one more idle tenant costs a node that has ten, beside the same programs with kubeadm's flags and probes each 10 s",
+        minutes = 25,
         programs = {"kubelet", "kube-proxy", "coredns", "metallb-controller", "metallb-speaker"},
         root = true)
 class PodsIdleProof {
     private static final String NAMESPACE = "tenants";
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final Duration SETTLED = Duration.ofMinutes(2);
+
+    /** Go collects garbage at least every two minutes. */
     private static final Duration MEASURED = Duration.ofMinutes(4);
-    private static final double MOST = 0.8;
+
+    private static final int NEIGHBOURS = 10;
+    private static final List<String> OURS = List.of("ours-1", "ours-2", "ours-3");
+    private static final List<String> KUBEADM = List.of("kubeadm-1", "kubeadm-2", "kubeadm-3");
+    private static final double MOST_PROCESSOR = 0.6;
+    private static final double MOST_MEMORY = 0.75;
 
     @RegisterExtension
-    static final UnderClusterExtension UNDER = UnderClusterExtension.shared(o -> o.nodes(1));
+    static final UnderClusterExtension UNDER =
+            UnderClusterExtension.shared(o -> o.nodes(1).volumesPerNode(NEIGHBOURS + OURS.size() + KUBEADM.size()));
 
     private final KubernetesClient client = UNDER.cluster().client();
 
     @Test
     void idle_besideKubeadm(TestReporter reporter) {
-        Tenants.createNamespace(client, NAMESPACE);
-        TenantControlPlane ours = TenantPods.small("ours", ExposureType.CLUSTER_IP);
-        try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "idle")) {
-            tenants.hcp().install();
-            tenants.hcp().apply(ours).awaitReady(LIMIT);
-            tenants.hcp().apply(ours.withName("kubeadm")).awaitReady(LIMIT);
+        createTenants();
+        KUBEADM.forEach(this::giveKubeadmsFlags);
+        for (int i = 0; i < OURS.size(); i++) { // ours too, so that neither has the garbage of a first start
+            restart(List.of(OURS.get(i), KUBEADM.get(i)));
         }
-        giveKubeadmsFlags();
-        List<IdleCost> costs = List.of(IdleCost.of("ours"), IdleCost.of("kubeadm"));
-        pass(SETTLED);
-        costs.forEach(IdleCost::begin);
-        pass(MEASURED);
-        costs.forEach(IdleCost::end);
-        costs.forEach(cost -> tell(cost.toString()));
-        double processor = costs.get(0).processor() / costs.get(1).processor();
-        double own = costs.get(0).own() / costs.get(1).own();
-        double resident = costs.get(0).resident() / costs.get(1).resident();
-        tell(String.format(
-                Locale.ROOT,
-                "memory of its own: %.2f; resident: %.2f, where what is not its own is the text of the programs, there once for"
-                        + " all tenants of a node",
-                own,
-                resident));
+        IdleCost.pass(SETTLED);
+        Map<String, SortedMap<String, Long>> tenants = Stream.concat(OURS.stream(), KUBEADM.stream())
+                .collect(Collectors.toMap(name -> name, TenantProcesses::of));
+        Map<Long, IdleCost> costs = IdleCost.measure(
+                tenants.values().stream()
+                        .flatMap(pids -> pids.values().stream())
+                        .toList(),
+                MEASURED);
+
+        IdleCost ours = median(OURS, tenants, costs);
+        IdleCost kubeadm = median(KUBEADM, tenants, costs);
+        double processor = ours.millicores() / kubeadm.millicores();
+        double memory = ours.own() / kubeadm.own();
         Figure.publish(
                 reporter,
                 String.format(
                         Locale.ROOT,
-                        "an idle tenant takes %.2f of the processor and %.2f of the memory (%.2f with the programs' text)",
+                        "one more idle tenant beside ten takes %.0f mCPU and %.0f MiB of anonymous memory with one replica: %.2f of the processor and %.2f of the memory"
+                                + " with kubeadm's flags",
+                        ours.millicores(),
+                        ours.own(),
                         processor,
-                        own,
-                        resident));
-        assertThat(processor).isLessThanOrEqualTo(MOST);
-        assertThat(own).isLessThanOrEqualTo(MOST);
+                        memory));
+        assertThat(processor).isLessThanOrEqualTo(MOST_PROCESSOR);
+        assertThat(memory).isLessThanOrEqualTo(MOST_MEMORY);
+    }
+
+    /** Prints each program of each tenant, and returns the median of the tenants. */
+    private static IdleCost median(
+            List<String> names, Map<String, SortedMap<String, Long>> tenants, Map<Long, IdleCost> costs) {
+        List<IdleCost> sums = new ArrayList<>();
+        for (String name : names) {
+            SortedMap<String, Long> programs = Objects.requireNonNull(tenants.get(name));
+            IdleCost sum = programs.values().stream()
+                    .map(costs::get)
+                    .reduce(IdleCost::plus)
+                    .orElseThrow();
+            tell(String.format(Locale.ROOT, "%-26s %s", name, sum));
+            programs.forEach((program, pid) -> tell(String.format(Locale.ROOT, "  %-24s %s", program, costs.get(pid))));
+            sums.add(sum);
+        }
+        return IdleCost.median(sums);
+    }
+
+    private void createTenants() {
+        Tenants.createNamespace(client, NAMESPACE);
+        Stream<TenantControlPlane> all = Stream.concat(
+                IntStream.rangeClosed(1, NEIGHBOURS).mapToObj(i -> neighbour("neighbour-" + i)),
+                Stream.concat(OURS.stream(), KUBEADM.stream())
+                        .map(name -> TenantPods.small(name, ExposureType.CLUSTER_IP)));
+        try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "idle")) {
+            tenants.hcp().install();
+            all.forEach(tenant -> tenants.hcp().apply(tenant).awaitReady(LIMIT));
+        }
+    }
+
+    /** With small requests, so that all fit on a node with two cores. */
+    private static TenantControlPlane neighbour(String name) {
+        ResourceProfile small = ResourceProfile.builder()
+                .requests(amounts -> amounts.cpu("5m").memory("64Mi"))
+                .build();
+        return TenantPods.small(name, ExposureType.CLUSTER_IP)
+                .withControlPlane(plane -> plane.apiServer(server -> server.resources(small))
+                        .controllerManager(manager -> manager.resources(small))
+                        .scheduler(scheduler -> scheduler.resources(small)))
+                .withDataStore(store -> store.etcd(etcd -> etcd.resources(small)));
     }
 
     /** As a plain client would have made them; the library is gone. */
-    private void giveKubeadmsFlags() {
+    private void giveKubeadmsFlags(String tenant) {
         KubeadmFlags kubeadm = KubeadmFlags.of(minor());
-        StatefulSet etcd = client.apps()
+        client.apps()
                 .statefulSets()
                 .inNamespace(NAMESPACE)
-                .withName("kubeadm-etcd")
-                .get();
-        change(etcd.getSpec().getTemplate().getSpec().getContainers(), kubeadm);
-        client.resource(etcd).update();
-        Deployment plane = client.apps()
+                .withName(tenant + "-etcd")
+                .accept(etcd ->
+                        etcd.getSpec().getTemplate().getSpec().getContainers().forEach(kubeadm::apply));
+        client.apps()
                 .deployments()
                 .inNamespace(NAMESPACE)
-                .withName("kubeadm")
-                .get();
-        change(plane.getSpec().getTemplate().getSpec().getContainers(), kubeadm);
-        client.resource(plane).update();
-        client.pods()
-                .inNamespace(NAMESPACE)
-                .withLabel("hcp.io/tenant", "kubeadm")
-                .delete();
+                .withName(tenant)
+                .accept(plane ->
+                        plane.getSpec().getTemplate().getSpec().getContainers().forEach(kubeadm::apply));
         await().atMost(LIMIT)
-                .until(() -> pods().stream().filter(this::isPlain).count() == 2
-                        && pods().size() == 2 // those before are gone
-                        && pods().stream().allMatch(Readiness::isPodReady));
+                .until(() -> pods(tenant).stream()
+                        .anyMatch(pod ->
+                                pod.getSpec().getContainers().get(0).getEnv().isEmpty() && Readiness.isPodReady(pod)));
+    }
+
+    private void restart(List<String> tenants) {
+        List<Pod> before =
+                tenants.stream().flatMap(tenant -> pods(tenant).stream()).toList();
+        List<String> uids =
+                before.stream().map(pod -> pod.getMetadata().getUid()).toList();
+        before.forEach(pod -> client.resource(pod).withGracePeriod(1).delete());
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> tenants.stream()
+                        .map(this::pods)
+                        .allMatch(pods -> pods.size() == 2
+                                && pods.stream()
+                                        .allMatch(pod -> Readiness.isPodReady(pod)
+                                                && !uids.contains(
+                                                        pod.getMetadata().getUid()))));
+    }
+
+    private List<Pod> pods(String tenant) {
+        return client.pods()
+                .inNamespace(NAMESPACE)
+                .withLabel("hcp.io/tenant", tenant)
+                .list()
+                .getItems();
     }
 
     private static String minor() {
         String version = Programs.KUBERNETES_VERSION;
         return version.substring(0, version.lastIndexOf('.'));
-    }
-
-    private static void change(List<Container> containers, KubeadmFlags kubeadm) {
-        containers.forEach(container -> {
-            kubeadm.apply(container);
-            tell(container.getName() + " " + String.join(" ", container.getArgs()));
-        });
-    }
-
-    private List<Pod> pods() {
-        return client.pods()
-                .inNamespace(NAMESPACE)
-                .withLabels(Map.of("hcp.io/tenant", "kubeadm"))
-                .list()
-                .getItems();
-    }
-
-    private boolean isPlain(Pod pod) {
-        return pod.getMetadata().getDeletionTimestamp() == null
-                && pod.getSpec().getContainers().get(0).getLivenessProbe().getPeriodSeconds() == 10
-                && pod.getSpec().getContainers().stream()
-                        .flatMap(container -> container.getArgs().stream())
-                        .noneMatch("--watch-progress-notify-interval=30s"::equals);
-    }
-
-    private static void pass(Duration time) {
-        await().atMost(time.plusMinutes(1)).pollDelay(time).until(() -> true);
     }
 }

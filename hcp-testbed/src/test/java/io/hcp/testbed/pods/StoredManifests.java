@@ -1,5 +1,8 @@
 package io.hcp.testbed.pods;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -10,14 +13,17 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.core.internal.blueprint.PodTopology;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /**
  * What a tenant is made of, as somebody could have written it into files.
@@ -26,6 +32,7 @@ import java.util.concurrent.Executors;
  */
 record StoredManifests(List<HasMetadata> objects) {
     private static final String TENANT = "hcp.io/tenant";
+    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final String FOUNDERS = "-founders";
 
     /** Reads all objects that the library has stored for a tenant, but for the tenant's own. */
@@ -117,7 +124,7 @@ record StoredManifests(List<HasMetadata> objects) {
     }
 
     /** The certificate in the Secret of an authority. */
-    static String certificate(Secret secret) {
+    private static String certificate(Secret secret) {
         return secret.getData().values().stream()
                 .map(data -> new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8))
                 .filter(text -> text.startsWith("-----BEGIN CERTIFICATE-----"))
@@ -150,8 +157,22 @@ record StoredManifests(List<HasMetadata> objects) {
                 .delete();
     }
 
-    /** Tells what of the tenant is still there. */
-    static List<String> left(KubernetesClient client, String namespace, String tenant) {
+    /** Waits for the Secret of a new tenant's authority, and returns its certificate. */
+    static String awaitAuthority(KubernetesClient client, String namespace, String tenant) {
+        return certificate(client.secrets()
+                .inNamespace(namespace)
+                .withName(tenant + "-ca")
+                .waitUntilCondition(Objects::nonNull, LIMIT.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    /** Waits until nothing of the tenant is left. */
+    static void awaitNothing(KubernetesClient client, String namespace, String tenant) {
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofMillis(500))
+                .untilAsserted(() -> assertThat(left(client, namespace, tenant)).isEmpty());
+    }
+
+    private static List<String> left(KubernetesClient client, String namespace, String tenant) {
         List<HasMetadata> left = new ArrayList<>();
         left.addAll(client.pods()
                 .inNamespace(namespace)
@@ -159,6 +180,12 @@ record StoredManifests(List<HasMetadata> objects) {
                 .list()
                 .getItems());
         left.addAll(client.persistentVolumeClaims()
+                .inNamespace(namespace)
+                .withLabel(TENANT, tenant)
+                .list()
+                .getItems());
+        left.addAll(client.apps()
+                .controllerRevisions()
                 .inNamespace(namespace)
                 .withLabel(TENANT, tenant)
                 .list()
