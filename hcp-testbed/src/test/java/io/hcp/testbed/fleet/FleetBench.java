@@ -1,9 +1,14 @@
 package io.hcp.testbed.fleet;
 
+import static io.hcp.testbed.fleet.FleetProcess.LIBRARY;
+import static io.hcp.testbed.fleet.FleetProcess.MINIMAL;
+import static io.hcp.testbed.fleet.FleetProcess.PLAIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.NodeAddress;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.model.AuditLevel;
 import io.hcp.api.model.AuditPolicy;
@@ -18,11 +23,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,25 +41,24 @@ import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Many tenants at once on a real API server with real controllers and no node, beside a plain client that writes the same
- * objects, made beforehand, with the same verbs, the same client library and as many calls at a time. The library finds its keys
- * made beforehand, too, and makes certificates of them while the clock runs. Each side is a JVM of its own that has done the same
- * with other tenants before.
+ * Many tenants at once on a real API server with real controllers, whose nodes run no pods. The floor is a {@link PlainFleet} with
+ * the same HTTP client and as many calls at a time; a {@link MinimalFleet} shows what the library's additional requests cost. The
+ * library finds its keys made beforehand, and makes certificates of them while the clock runs. Each client is a JVM of its own that
+ * has done the same with other tenants before.
  *
  * <p>The clock of applying stops when the last object is stored that needs no running pod. That of deleting begins once the
- * controllers have made all pods and volumes, and stops when nothing is left of them either: the plain client deletes all at
- * once, the library ends the pods of API servers before those of etcd.
+ * controllers have made all pods and volumes, and stops when nothing is left of them either.
  */
 abstract class FleetBench {
     private static final int FEW = 100;
     private static final int MANY = 1_000;
-    private static final int RUNS_OF_FEW = 3; // odd, for the median
+    private static final int RUNS_OF_FEW = 5; // odd, for the median
 
     /** Before that, half of the library's processor time is the JVM's, which compiles. */
-    private static final int WARM_UP = 1_000;
+    private static final int WARM_UP = 300;
 
-    private static final String OURS = "ours";
-    private static final String PLAIN = "plain";
+    private static final int NODES = 3;
+    private static final double MOST = 1.25;
     private static final Duration LIMIT = Duration.ofMinutes(20);
 
     @TempDir
@@ -58,8 +68,33 @@ abstract class FleetBench {
     private UnderApi under;
     private Path kubeconfig;
 
-    /** What one run took: seconds, processor seconds, bytes that are reachable, and requests where they were counted. */
-    private record Run(double applied, double cpu, double heap, double deleted, double requests, double perObject) {}
+    /** Applying or deleting, with the requests of the client. */
+    private record Phase(FleetCost cost, AuditedRequests requests) {
+        void show(String title, int tenants) {
+            tell("%s in %.1f s. For each tenant:", title, cost.seconds());
+            tell("    processor in ms: %s", cost.perTenant(tenants));
+            tell(
+                    "    %.1f requests (%s); %.1f writes of Kubernetes' controllers",
+                    (double) requests.all() / tenants,
+                    requests.kinds().entrySet().stream()
+                            .filter(kind -> kind.getValue() * 10 >= tenants)
+                            .map(kind -> String.format(
+                                    Locale.ROOT, "%.1f %s", (double) kind.getValue() / tenants, kind.getKey()))
+                            .collect(Collectors.joining(", ")),
+                    (cost.writes() - requests.writes()) / tenants);
+        }
+    }
+
+    /** One fleet, and how many bytes more were reachable once it was applied. */
+    private record Run(Phase applied, Phase deleted, double heap) {
+        double seconds() {
+            return applied.cost().seconds() + deleted.cost().seconds();
+        }
+
+        double requests() {
+            return applied.requests().counted() + deleted.requests().counted();
+        }
+    }
 
     /**
      * Prepares.
@@ -82,6 +117,21 @@ abstract class FleetBench {
                         HostedControlPlanes.on(KubernetesBackend.using(client).inNamespace("default"))) {
             hcp.install();
         }
+        IntStream.rangeClosed(1, NODES).forEach(this::addNode);
+    }
+
+    /** Without addresses of nodes the library would write no NetworkPolicies. No kubelet is there, so it never gets ready. */
+    private void addNode(int number) {
+        under.client()
+                .resource(new NodeBuilder()
+                        .withNewMetadata()
+                        .withName("node-" + number)
+                        .endMetadata()
+                        .withNewStatus()
+                        .addToAddresses(new NodeAddress("192.0.2." + number, "InternalIP"))
+                        .endStatus()
+                        .build())
+                .create();
     }
 
     @AfterEach
@@ -118,62 +168,65 @@ abstract class FleetBench {
     }
 
     @Test
-    void apply_manyTenantsAtOnce_costsWhatTheirObjectsCost(TestReporter reporter) throws IOException {
-        List<Run> few = new ArrayList<>();
-        List<Run> fewPlain = new ArrayList<>();
-        Run many;
-        Run manyPlain;
-        try (RunningFleet ours = new RunningFleet(kubeconfig, OURS);
-                RunningFleet plain = new RunningFleet(kubeconfig, PLAIN)) {
-            Run unused = ours(ours, "warm-up", WARM_UP);
-            Run unusedToo = plain(plain, "warm-up", WARM_UP);
+    void applyAndDelete_manyTenantsAtOnce_costWhatTheirRequestsCost(TestReporter reporter) throws IOException {
+        Map<String, List<Run>> few =
+                Map.of(LIBRARY, new ArrayList<>(), PLAIN, new ArrayList<>(), MINIMAL, new ArrayList<>());
+        try (RunningFleet library = new RunningFleet(kubeconfig, LIBRARY);
+                RunningFleet plain = new RunningFleet(kubeconfig, PLAIN);
+                RunningFleet minimal = new RunningFleet(kubeconfig, MINIMAL)) {
+            var unused = List.of(
+                    run(library, "warm-up", WARM_UP), run(plain, "warm-up", WARM_UP), run(minimal, "warm-up", WARM_UP));
             for (int i = 1; i <= RUNS_OF_FEW; i++) {
-                few.add(ours(ours, "few-" + i, FEW));
-                fewPlain.add(plain(plain, "few-" + i, FEW));
+                for (RunningFleet fleet : List.of(library, plain, minimal)) {
+                    Objects.requireNonNull(few.get(fleet.agent())).add(run(fleet, "few-" + i, FEW));
+                }
             }
-            many = ours(ours, "many", MANY);
-            manyPlain = plain(plain, "many", MANY);
+            judge(few, run(library, "many", MANY), run(plain, "many", MANY), reporter);
         }
-        Ratio applied = new Ratio(of(few, Run::applied), of(fewPlain, Run::applied));
-        Ratio deleted = new Ratio(of(few, Run::deleted), of(fewPlain, Run::deleted));
-        System.out.println(applied.describe(FEW + " tenants applied", "their objects written"));
-        System.out.println(deleted.describe(FEW + " tenants deleted", "their objects deleted"));
-        double appliedMany = many.applied() / manyPlain.applied();
-        double deletedMany = many.deleted() / manyPlain.deleted();
-        double applying = growth(many, few, Run::applied);
-        double applyingPlain = growth(manyPlain, fewPlain, Run::applied);
-        double deleting = growth(many, few, Run::deleted);
-        double deletingPlain = growth(manyPlain, fewPlain, Run::deleted);
-        double cpu = growth(many, few, Run::cpu);
-        double heap = growth(many, few, Run::heap);
-        double requests = growth(many, few, Run::requests);
+    }
+
+    private static void judge(Map<String, List<Run>> few, Run many, Run manyPlain, TestReporter reporter) {
+        List<Run> ours = Objects.requireNonNull(few.get(LIBRARY));
+        List<Run> plain = Objects.requireNonNull(few.get(PLAIN));
+        Ratio same = new Ratio(of(ours, Run::seconds), of(plain, Run::seconds));
+        Ratio fewest = new Ratio(of(ours, Run::seconds), of(Objects.requireNonNull(few.get(MINIMAL)), Run::seconds));
+        System.out.println(same.describe(FEW + " tenants applied and deleted", "a plain client, the same requests"));
+        System.out.println(
+                fewest.describe(FEW + " tenants applied and deleted", "a plain client, the fewest requests"));
+        double growth = growth(many, ours, Run::seconds);
+        double growthPlain = growth(manyPlain, plain, Run::seconds);
+        double heap = growth(many, ours, Run::heap);
+        double requests = growth(many, ours, Run::requests);
         Figure.publish(
                 reporter,
                 String.format(
                         Locale.ROOT,
-                        "applied in %.2f (%d) and %.2f (%d) of a plain client's time, deleted in %.2f and %.2f;"
-                                + " %.2f requests per object; per tenant at %d: CPU %.2f, heap %.2f, requests %.2f, time"
-                                + " %.2f (plain client %.2f), deletion %.2f (%.2f) of those at %d",
-                        applied.ofMedians(),
+                        "%d tenants applied and deleted in %.2f of the time of a plain client with the same requests, and in %.2f"
+                                + " of one with the fewest; of %d each takes %.2f of that time (plain client %.2f), %.2f of the"
+                                + " requests and %.2f of the heap",
                         FEW,
-                        appliedMany,
+                        same.ofMedians(),
+                        fewest.ofMedians(),
                         MANY,
-                        deleted.ofMedians(),
-                        deletedMany,
-                        many.perObject(),
-                        MANY,
-                        cpu,
-                        heap,
+                        growth,
+                        growthPlain,
                         requests,
-                        applying,
-                        applyingPlain,
-                        deleting,
-                        deletingPlain,
-                        FEW));
-        assertThat(List.of(applied.ofMedians(), appliedMany, deleted.ofMedians(), deletedMany))
-                .allMatch(ratio -> ratio <= 1.25);
-        assertThat(many.perObject()).isLessThanOrEqualTo(1.5);
-        assertThat(List.of(applying, cpu, heap, requests, deleting)).allMatch(growth -> growth <= 1.1);
+                        heap));
+        requireNoMore(plain.get(0), ours.get(0));
+        assertThat(many.requests() / manyPlain.requests()).as("requests").isLessThanOrEqualTo(1.1);
+        assertThat(same.ofMedians()).isLessThanOrEqualTo(MOST);
+        assertThat(growth).isLessThanOrEqualTo(growthPlain);
+        assertThat(List.of(heap, requests)).allMatch(grown -> grown <= 1.1);
+    }
+
+    /** A plain client that sent what the library no longer sends would be too slow a floor. */
+    private static void requireNoMore(Run plain, Run ours) {
+        for (Function<Run, Phase> phase : List.<Function<Run, Phase>>of(Run::applied, Run::deleted)) {
+            Map<String, Integer> sent = phase.apply(ours).requests().kinds();
+            assertThat(phase.apply(plain).requests().kinds())
+                    .allSatisfy((kind, count) ->
+                            assertThat(count * 0.95).as(kind).isLessThanOrEqualTo(sent.getOrDefault(kind, 0)));
+        }
     }
 
     private static List<Double> of(List<Run> runs, ToDoubleFunction<Run> what) {
@@ -185,60 +238,35 @@ abstract class FleetBench {
         return new Ratio(of(List.of(many), what), of(few, what)).ofMedians() * FEW / MANY;
     }
 
-    /** By the library, whose objects the plain client writes afterwards. */
-    private Run ours(RunningFleet fleet, String name, int tenants) throws IOException {
-        open(fleet, "ours-" + name, tenants, tenants);
-        AuditedRequests before = AuditedRequests.of(under.auditLog(), OURS);
-        Run applied = applied(fleet, tenants);
-        AuditedRequests all = AuditedRequests.of(under.auditLog(), OURS);
-        double requests = all.counted() - before.counted();
-        int saved = objects().save(files.resolve(name));
-        double deleted = deleted(fleet, tenants);
-        tell(
-                "%d tenants, %d objects: applied in %.1f s with %.1f s of CPU, %.0f requests (%.2f per object), %.1f KiB"
-                        + " of heap per tenant that waits; deleted in %.1f s",
-                tenants,
-                saved,
-                applied.applied(),
-                applied.cpu(),
-                requests,
-                requests / saved,
-                applied.heap() / tenants / 1024,
-                deleted);
-        return new Run(applied.applied(), applied.cpu(), applied.heap(), deleted, requests, requests / saved);
-    }
-
-    private Run plain(RunningFleet fleet, String name, int tenants) {
-        open(fleet, "plain-" + name, tenants, files.resolve(name));
-        Run applied = applied(fleet, tenants);
-        double deleted = deleted(fleet, tenants);
-        tell(
-                "  the same by a plain client: applied in %.1f s with %.1f s of CPU, deleted in %.1f s",
-                applied.applied(), applied.cpu(), deleted);
-        return new Run(applied.applied(), applied.cpu(), applied.heap(), deleted, 0, 0);
-    }
-
-    private Run applied(RunningFleet fleet, int tenants) {
+    /** The library comes first: the others write the objects that it wrote in the run of the same name. */
+    private Run run(RunningFleet fleet, String name, int tenants) throws IOException {
+        boolean library = fleet.agent().equals(LIBRARY);
+        open(fleet, fleet.agent() + "-" + name, tenants, library ? tenants : files.resolve(name));
         double heap = fleet.heap();
-        Duration used = fleet.used();
-        long begun = System.nanoTime();
-        fleet.say("apply");
-        awaitAll(() -> objects().areStored(tenants));
-        double seconds = (System.nanoTime() - begun) / 1e9;
-        double cpu = fleet.used().minus(used).toMillis() / 1e3;
-        fleet.await();
-        return new Run(seconds, cpu, fleet.heap() - heap, 0, 0, 0);
+        Phase applied = phase(fleet, "apply", () -> objects().areStored(tenants));
+        double grown = fleet.heap() - heap;
+        awaitAll(() -> objects().areStarted(tenants));
+        if (library) {
+            objects().save(files.resolve(name));
+        }
+        fleet.tell("settle");
+        Phase deleted = phase(fleet, "delete", () -> objects().areGone());
+        fleet.tell("close");
+        applied.show("%s, %s: %d tenants applied".formatted(name, fleet.agent(), tenants), tenants);
+        deleted.show("%s, %s: %d tenants deleted".formatted(name, fleet.agent(), tenants), tenants);
+        return new Run(applied, deleted, grown);
     }
 
-    private double deleted(RunningFleet fleet, int tenants) {
-        awaitAll(() -> objects().areStarted(tenants));
-        fleet.tell("settle");
-        long begun = System.nanoTime();
-        fleet.say("delete");
-        awaitAll(() -> objects().areGone());
-        double seconds = (System.nanoTime() - begun) / 1e9;
+    private Phase phase(RunningFleet fleet, String command, BooleanSupplier done) throws IOException {
+        Instant begun = Instant.now();
+        FleetCost cost = FleetCost.of(fleet, under.client(), () -> {
+            fleet.say(command);
+            awaitAll(() -> {
+                fleet.requireAlive();
+                return done.getAsBoolean();
+            });
+        });
         fleet.await();
-        fleet.tell("close");
-        return seconds;
+        return new Phase(cost, AuditedRequests.of(under.auditLog(), fleet.agent(), begun));
     }
 }

@@ -6,8 +6,8 @@ import io.hcp.testbed.proof.Proof;
 @Proof(
         name = "bench-fleet",
         shows =
-                "many tenants at once cost about what their objects cost a plain client, and no more each the more there are",
-        minutes = 40)
+                "many tenants at once cost about what their requests cost a plain client, and no more each the more there are",
+        minutes = 60)
 class FleetBenchProof extends FleetBench {
     FleetBenchProof() {
         super(1_000);

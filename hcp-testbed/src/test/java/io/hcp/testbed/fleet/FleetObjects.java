@@ -26,19 +26,22 @@ import java.util.Optional;
 final class FleetObjects {
     private static final String APPLIED = "bench/applied";
     static final String TENANT = "hcp.io/tenant";
+    static final String CLAIM = "v1 PersistentVolumeClaim";
     private static final long PAGE = 500;
 
     /** In the order in which a tenant's are made. */
     private static final List<String> MADE = List.of(
-            "hcp.io/v1alpha1 TenantControlPlane",
+            ReadyTenant.OWN,
             "v1 Secret",
             "v1 ServiceAccount",
             "v1 Service",
+            "networking.k8s.io/v1 NetworkPolicy",
             "policy/v1 PodDisruptionBudget",
             "apps/v1 StatefulSet",
             "apps/v1 Deployment");
 
-    private static final List<String> ALL = with(MADE, "v1 Pod", "v1 PersistentVolumeClaim");
+    private static final List<String> ALL =
+            with(MADE, "v1 Pod", CLAIM, "apps/v1 ReplicaSet", "apps/v1 ControllerRevision");
 
     private final KubernetesClient client;
 
@@ -73,7 +76,7 @@ final class FleetObjects {
 
     /** Whether the controllers have made of them what they make: two replicas and a member with a volume of each tenant. */
     boolean areStarted(int tenants) {
-        return count("v1 Pod") == 3L * tenants && count("v1 PersistentVolumeClaim") == tenants;
+        return count("v1 Pod") == 3L * tenants && count(CLAIM) == tenants;
     }
 
     /** Whether nothing is left, nor of what controllers have made. */
@@ -90,7 +93,7 @@ final class FleetObjects {
     }
 
     /** Writes them into a file, each in a line, tenant after tenant, as the library has written them. */
-    int save(Path file) {
+    void save(Path file) {
         List<GenericKubernetesResource> objects = new ArrayList<>();
         for (String kind : MADE) {
             String next = "";
@@ -114,7 +117,6 @@ final class FleetObjects {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return objects.size();
     }
 
     private static Map<String, String> labels(GenericKubernetesResource object) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import org.slf4j.LoggerFactory;
 
 /**
  * A JVM of its own that has one fleet after the other. It does what the lines on its input say, {@code open NAMESPACES EACH WHAT} with
@@ -24,15 +25,23 @@ import java.util.List;
  * each line when it is done; {@code heap} with the bytes that are in use.
  */
 final class FleetProcess {
+    static final String LIBRARY = "library";
+    static final String PLAIN = "plain";
+    static final String MINIMAL = "minimal";
+
     private static final int KEYS = 3_000;
 
     private FleetProcess() {}
 
-    /** Arguments: file of the kubeconfig, name in requests. */
+    /** Arguments: file of the kubeconfig, which client it is, which is also its name in requests. */
     public static void main(String[] arguments) throws IOException {
         Config config = Config.fromKubeconfig(Files.readString(Path.of(arguments[0])));
         config.setUserAgent(arguments[1]);
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            LoggerFactory.getLogger(FleetProcess.class).error("the fleet failed", failure);
+            Runtime.getRuntime().halt(1); // the threads of the client would keep the JVM
+        });
         makeKeys();
         try (KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build()) {
@@ -41,7 +50,8 @@ final class FleetProcess {
                 if (!words[0].equals("open")) {
                     throw new IllegalArgumentException(line);
                 }
-                try (Fleet fleet = fleet(client, new Spread(words[1], Integer.parseInt(words[2])), words[3])) {
+                try (Fleet fleet =
+                        fleet(client, arguments[1], new Spread(words[1], Integer.parseInt(words[2])), words[3])) {
                     System.out.println("open");
                     obey(fleet, lines);
                 }
@@ -63,10 +73,12 @@ final class FleetProcess {
         }
     }
 
-    private static Fleet fleet(KubernetesClient client, Spread spread, String what) {
-        return what.startsWith("/")
-                ? new PlainFleet(client, spread, Path.of(what))
-                : new LibraryFleet(client, spread, Integer.parseInt(what));
+    private static Fleet fleet(KubernetesClient client, String agent, Spread spread, String what) throws IOException {
+        return switch (agent) {
+            case PLAIN -> new PlainFleet(ReadyTenant.read(client, spread, Path.of(what)));
+            case MINIMAL -> new MinimalFleet(ReadyTenant.read(client, spread, Path.of(what)));
+            default -> new LibraryFleet(client, spread, Integer.parseInt(what));
+        };
     }
 
     private static void obey(Fleet fleet, BufferedReader lines) throws IOException {

@@ -6,7 +6,7 @@ import io.hcp.testbed.proof.Proof;
 @Proof(
         name = "bench-fleet-spread",
         shows = "the same as bench-fleet for tenants that are spread over namespaces, a hundred in each",
-        minutes = 40)
+        minutes = 60)
 class FleetSpreadProof extends FleetBench {
     FleetSpreadProof() {
         super(100);

@@ -1,117 +1,95 @@
 package io.hcp.testbed.fleet;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.dsl.Resource;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
- * The floor: the same objects, which somebody has made before, written with the same verbs and the same client library. All belong to
- * the tenant's own object, whose finalizer is taken away last.
+ * The floor: the requests that the library sends for each tenant, with bodies that are ready. It leaves out those that come with
+ * time: statuses, watches and renewals of Leases.
  */
-final class PlainFleet implements Fleet {
-    private static final String OWN = "TenantControlPlane";
-    private static final String WITHOUT_FINALIZERS = "{\"metadata\":{\"finalizers\":null}}";
-
-    private final KubernetesClient client;
-    private final Spread spread;
-    private final List<GenericKubernetesResource> objects;
-
-    /** Takes objects, one in a line, in the order in which they were made. */
-    PlainFleet(KubernetesClient client, Spread spread, Path file) {
-        this.client = client;
-        this.spread = spread;
-        KubernetesSerialization json = client.getKubernetesSerialization();
-        try {
-            this.objects = Files.readAllLines(file).stream()
-                    .map(line -> json.unmarshal(line, GenericKubernetesResource.class))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private Resource<GenericKubernetesResource> resource(GenericKubernetesResource object) {
-        String[] version = object.getApiVersion().split("/", -1);
-        String kind = object.getKind();
-        return client.genericKubernetesResources(new ResourceDefinitionContext.Builder()
-                        .withGroup(version.length > 1 ? version[0] : "")
-                        .withVersion(version[version.length - 1])
-                        .withKind(kind)
-                        .withPlural(kind.toLowerCase(Locale.ROOT) + "s")
-                        .withNamespaced(true)
-                        .build())
-                .inNamespace(spread.namespace(FleetObjects.tenant(object)))
-                .resource(object);
-    }
+record PlainFleet(List<ReadyTenant> tenants) implements Fleet {
+    private static final String LEASE = "coordination.k8s.io/v1 Lease";
+    private static final String SECRET = "v1 Secret";
+    private static final String SERVICE = "v1 Service";
+    private static final String POD = "v1 Pod";
+    private static final String POLICY = "networking.k8s.io/v1 NetworkPolicy";
+    private static final String AUTHORITY = "authority";
 
     @Override
     public void apply() {
-        Map<String, String> uids = new ConcurrentHashMap<>();
-        Fleet.each(
-                own(),
-                tenant -> uids.put(
-                        tenant.getMetadata().getName(),
-                        resource(tenant).create().getMetadata().getUid()));
-        List<GenericKubernetesResource> others =
-                objects.stream().filter(object -> !isOwn(object)).toList();
-        Fleet.each(others, object -> {
-            object.getMetadata().getOwnerReferences().forEach(owner -> owner.setUid(uids.get(owner.getName())));
-            if (FleetObjects.isApplied(object)) {
-                resource(object).fieldManager("plain").serverSideApply();
-            } else {
-                resource(object).create();
-            }
+        Fleet.each(tenants, tenant -> {
+            PlainRequests api = tenant.api();
+            lock(tenant);
+            api.get(ReadyTenant.OWN, tenant.name());
+            List.of(SECRET, FleetObjects.CLAIM, POLICY).forEach(kind -> api.list(kind, tenant.label()));
+            api.getNamespace();
+            GenericKubernetesResource own = tenant.write();
+            own.getMetadata().getAnnotations().put("bench/changed", "true"); // where the library records the address
+            api.replace(ReadyTenant.OWN, own);
         });
     }
 
-    @Override
-    public void settle() {}
+    private static void lock(ReadyTenant tenant) {
+        tenant.api().create(LEASE, "{\"metadata\":{\"name\":\"" + tenant.name() + "\"}}");
+    }
 
-    /** What runs before what it depends on, and of a tenant all objects of a kind at once where the library does so, too. */
+    @Override
+    public void settle() {
+        Fleet.each(tenants, tenant -> tenant.api().delete(LEASE, tenant.name()));
+    }
+
     @Override
     public void delete() {
-        Fleet.each(objects.stream().filter(PlainFleet::isSingle).toList(), object -> {
-            var unused = resource(object).delete();
+        Fleet.each(tenants, tenant -> {
+            PlainRequests api = tenant.api();
+            lock(tenant);
+            api.get(ReadyTenant.OWN, tenant.name());
+            api.delete(ReadyTenant.OWN, tenant.name());
+            stop(tenant);
+            remove(tenant);
+            api.delete(LEASE, tenant.name());
         });
-        Fleet.each(own(), tenant -> {
-            String name = tenant.getMetadata().getName();
-            var budgets = client.policy().v1().podDisruptionBudget();
-            for (var kind : List.of(
-                    budgets,
-                    client.secrets(),
-                    client.serviceAccounts(),
-                    client.services(),
-                    client.persistentVolumeClaims())) {
-                var unused = kind.inNamespace(spread.namespace(name))
-                        .withLabel(FleetObjects.TENANT, name)
-                        .delete();
+    }
+
+    private static void stop(ReadyTenant tenant) {
+        PlainRequests api = tenant.api();
+        api.deleteAll("policy/v1 PodDisruptionBudget", tenant.label());
+        api.deleteAll("apps/v1 ReplicaSet", tenant.label(), "Orphan");
+        api.deleteAll("apps/v1 Deployment", tenant.label());
+        List<String> pods =
+                api.list(POD, tenant.label()).stream().map(ObjectMeta::getName).toList();
+        Predicate<String> member = pod -> pod.contains("-etcd-");
+        pods.stream().filter(member.negate()).forEach(pod -> api.delete(POD, pod));
+        api.get(ReadyTenant.OWN, tenant.name());
+        api.deleteAll("apps/v1 StatefulSet", tenant.label());
+        pods.stream().filter(member).forEach(pod -> api.delete(POD, pod));
+        api.list(POD, tenant.label());
+    }
+
+    private static void remove(ReadyTenant tenant) {
+        PlainRequests api = tenant.api();
+        Map<String, List<ObjectMeta>> secrets = api.list(SECRET, tenant.label()).stream()
+                .collect(Collectors.groupingBy(secret -> secret.getLabels().get(ObjectMetadata.COMPONENT_LABEL)));
+        List<ObjectMeta> claims = api.list(FleetObjects.CLAIM, tenant.label());
+        List<ObjectMeta> services = api.list(SERVICE, tenant.label());
+        String own = api.get(ReadyTenant.OWN, tenant.name());
+        claims.forEach(claim -> api.delete(FleetObjects.CLAIM, claim.getName()));
+        services.forEach(service -> api.delete(SERVICE, service.getName()));
+        secrets.forEach((component, found) -> {
+            if (component.equals(AUTHORITY)) {
+                found.forEach(secret -> api.delete(SECRET, secret.getName()));
+            } else {
+                api.deleteAll(SECRET, tenant.label() + "," + ObjectMetadata.COMPONENT_LABEL + "=" + component);
             }
-            resource(tenant).patch(PatchContext.of(PatchType.JSON_MERGE), WITHOUT_FINALIZERS);
         });
-    }
-
-    private List<GenericKubernetesResource> own() {
-        return objects.stream().filter(PlainFleet::isOwn).toList();
-    }
-
-    private static boolean isOwn(GenericKubernetesResource object) {
-        return object.getKind().equals(OWN);
-    }
-
-    private static boolean isSingle(GenericKubernetesResource object) {
-        return List.of(OWN, "Deployment", "StatefulSet").contains(object.getKind());
+        api.deleteAll("v1 ServiceAccount", tenant.label());
+        api.deleteAll(POLICY, tenant.label());
+        api.release(ReadyTenant.OWN, own);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.hcp.testbed.fleet;
 
+import static org.awaitility.Awaitility.await;
+
 import io.hcp.testbed.proof.Jvm;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -14,15 +16,21 @@ import java.util.Map;
 
 /** A {@link FleetProcess}, from outside. */
 final class RunningFleet implements AutoCloseable {
+    private final String agent;
     private final Process process;
     private final BufferedWriter lines;
     private final BufferedReader answers;
 
     /** Starts one, which has no fleet yet. */
     RunningFleet(Path kubeconfig, String agent) {
+        this.agent = agent;
         process = Jvm.start(FleetProcess.class, Map.of(), kubeconfig.toString(), agent);
         lines = new BufferedWriter(new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8));
         answers = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+    }
+
+    String agent() {
+        return agent;
     }
 
     /** Says a line without waiting. */
@@ -44,6 +52,12 @@ final class RunningFleet implements AutoCloseable {
             return answer;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    void requireAlive() {
+        if (!process.isAlive()) {
+            throw new IllegalStateException("the process has ended");
         }
     }
 
