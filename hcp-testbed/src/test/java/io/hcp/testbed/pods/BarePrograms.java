@@ -56,9 +56,9 @@ final class BarePrograms {
                 Files.writeString(file, moved(Files.readString(file), files));
             }
         }
-        List<String> command = new ArrayList<>(List.of(
-                moved(Files.readString(process.resolve("cmdline")), files).split("\0", -1)));
-        command.removeIf(String::isEmpty);
+        List<String> command =
+                new ArrayList<>(TenantPods.commandLine(ProcessHandle.of(pid).orElseThrow()));
+        command.replaceAll(word -> moved(word, files));
         command.set(0, Programs.provide(program).toString());
         ProcessBuilder builder = new ProcessBuilder(command)
                 .redirectErrorStream(true)
