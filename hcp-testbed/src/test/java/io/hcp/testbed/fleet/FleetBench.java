@@ -195,6 +195,7 @@ abstract class FleetBench {
                 fewest.describe(FEW + " tenants applied and deleted", "a plain client, the fewest requests"));
         double growth = growth(many, ours, Run::seconds);
         double growthPlain = growth(manyPlain, plain, Run::seconds);
+        double processor = growth(many, ours, run -> run.applied().cost().ofClient());
         double heap = growth(many, ours, Run::heap);
         double requests = growth(many, ours, Run::requests);
         Figure.publish(
@@ -214,9 +215,11 @@ abstract class FleetBench {
                         heap));
         requireNoMore(plain.get(0), ours.get(0));
         assertThat(many.requests() / manyPlain.requests()).as("requests").isLessThanOrEqualTo(1.1);
-        assertThat(same.ofMedians()).isLessThanOrEqualTo(MOST);
+        assertThat(many.applied().requests().perObject()).isLessThanOrEqualTo(1.5);
+        assertThat(List.of(same.ofMedians(), many.seconds() / manyPlain.seconds()))
+                .allMatch(ratio -> ratio <= MOST);
         assertThat(growth).isLessThanOrEqualTo(growthPlain);
-        assertThat(List.of(heap, requests)).allMatch(grown -> grown <= 1.1);
+        assertThat(List.of(processor, heap, requests)).allMatch(grown -> grown <= 1.1);
     }
 
     /** A plain client that sent what the library no longer sends would be too slow a floor. */

@@ -3,6 +3,7 @@ package io.hcp.testbed.fleet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,6 +49,10 @@ record FleetCost(double seconds, Map<String, Double> processor, double writes) {
                 .results()
                 .mapToDouble(counter -> Double.parseDouble(counter.group(1)))
                 .sum();
+    }
+
+    double ofClient() {
+        return Objects.requireNonNull(processor.get(CLIENT));
     }
 
     /** The processor time for each of a number of tenants, in a line. */
