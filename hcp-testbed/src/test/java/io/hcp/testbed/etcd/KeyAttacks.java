@@ -38,7 +38,7 @@ final class KeyAttacks {
     static List<EtcdAttack> all(EtcdVictim victim) {
         List<EtcdAttack> attacks = new ArrayList<>();
         attacks.addAll(reads(victim));
-        if (EtcdAttacksProof.isOf37()) {
+        if (EtcdAttacksIT.isOf37()) {
             attacks.addAll(readsInParts(victim));
         }
         attacks.addAll(watches(victim));

@@ -12,8 +12,6 @@ import io.hcp.core.internal.datastore.EtcdTenancy;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.contract.ContractEtcd;
-import io.hcp.testbed.proof.Figure;
-import io.hcp.testbed.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +21,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 
-@Proof(
-        name = "etcd-attacks",
-        shows = "a tenant of a shared etcd gets at nothing of its neighbour's, nor at the store's members and rights",
-        minutes = 3)
-class EtcdAttacksProof {
+/** A tenant of a shared etcd cannot reach the data of another tenant, or change the members, users and roles of etcd. */
+class EtcdAttacksIT {
     /** What etcd lets every identity do. What follows from it stands in the guide, under the same names. */
     private static final Set<String> GRANTED = Set.of(
             "see how long a lease lasts",
@@ -64,7 +58,7 @@ class EtcdAttacksProof {
     }
 
     @Test
-    void everyAttempt_ofOneTenantOnAnother_fails(TestReporter reporter) throws IOException {
+    void everyAttempt_ofOneTenantOnAnother_fails() throws IOException {
         try (EtcdProcess process = EtcdProcess.single(
                         authority, "--auto-compaction-mode=periodic", "--auto-compaction-retention=5m");
                 EtcdClient root = process.subject().as("root")) {
@@ -93,11 +87,6 @@ class EtcdAttacksProof {
                     onKeys.stream()
                             .filter(attack -> !granted.contains(attack.name()))
                             .toList());
-            Figure.publish(
-                    reporter,
-                    "etcd %s: %d attempts, %d refused, %d granted as listed, 0 reached a key, value, user, role or history of the neighbour"
-                            .formatted(
-                                    Programs.version("etcd"), all.size(), all.size() - granted.size(), granted.size()));
         }
     }
 

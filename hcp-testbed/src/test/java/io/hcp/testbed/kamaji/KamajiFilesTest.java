@@ -17,8 +17,6 @@ import io.hcp.core.internal.yaml.PortableYaml;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
-import io.hcp.testbed.proof.Figure;
-import io.hcp.testbed.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,20 +31,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.TestReporter;
 
-@Proof(
-        name = "kamaji-files",
-        shows =
-                "each field of Kamaji's definitions is converted or named in a note, and real files are read and planned",
-        minutes = 1,
-        kamajiFiles = true)
-@TestMethodOrder(MethodOrderer.MethodName.class)
-class KamajiFilesProof {
+/** Each field of Kamaji's CRDs is converted or named in a note, and real manifests are converted and planned. */
+class KamajiFilesTest {
     /** Resources in which one field after the other is set. A field has to have an effect in one of its kind. */
     private static final List<Object> RESOURCES = YamlText.readAll("""
             apiVersion: kamaji.clastix.io/v1alpha1
@@ -96,13 +86,14 @@ class KamajiFilesProof {
         NONE
     }
 
-    @BeforeAll
-    static void files() {
-        assertThat(KamajiFiles.missing()).isEmpty();
+    /** The files are not part of the repository, so their absence skips the tests in CI too. */
+    @BeforeEach
+    void requireFiles() {
+        KamajiFiles.missing().ifPresent(Assumptions::abort);
     }
 
     @Test
-    void definitions_eachField_changesTheDescriptionOrYieldsANote(TestReporter reporter) throws IOException {
+    void definitions_eachField_changesTheDescriptionOrYieldsANote() throws IOException {
         Map<Effect, List<String>> fields = new TreeMap<>();
         List<Object> definitions =
                 YamlText.readAll(Files.readString(KamajiFiles.tenant().resolve("definitions.yaml")));
@@ -115,18 +106,12 @@ class KamajiFilesProof {
                         .map(resource -> effect((Map<?, ?>) resource, field))
                         .min(Comparator.naturalOrder())
                         .orElseThrow();
-                System.out.printf("  %-9s %s %s%n", effect, kind, field.path());
                 fields.computeIfAbsent(effect, any -> new ArrayList<>()).add(kind + " " + field.path());
             }
         }
 
         assertThat(definitions).hasSize(3);
         assertThat(fields.getOrDefault(Effect.NONE, List.of())).isEmpty();
-        int described = fields.getOrDefault(Effect.DESCRIBED, List.of()).size();
-        int noted = fields.getOrDefault(Effect.NOTED, List.of()).size();
-        Figure.publish(
-                reporter,
-                "%d fields: %d change the description, %d yield a note".formatted(described + noted, described, noted));
     }
 
     private static Object at(Object tree, String... names) {
@@ -180,7 +165,7 @@ class KamajiFilesProof {
     }
 
     @Test
-    void samples_tenants_arePlanned(TestReporter reporter) throws IOException {
+    void samples_tenants_arePlanned() throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.list(KamajiFiles.samples())) {
             files = all.filter(file -> file.toString().endsWith(".yaml"))
@@ -207,10 +192,6 @@ class KamajiFilesProof {
         }
 
         assertThat(List.of(files.size(), planned, raised, stores)).containsExactly(7, 5, 2, 2);
-        Figure.publish(
-                reporter,
-                "%d files read; %d tenants planned, %d of them after their version was raised"
-                        .formatted(files.size(), planned, raised));
     }
 
     /** {@return whether its version had to be raised, as its first note says} */

@@ -2,21 +2,15 @@ package io.hcp.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hcp.testbed.proof.Figure;
-import io.hcp.testbed.proof.Proof;
 import java.util.EnumMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 
-@Proof(
-        name = "kamaji-writes",
-        shows = "an adoption goes on, or back, after a kill at each of its writes to the in-memory under cluster",
-        minutes = 3)
-class AdoptionWritesProof {
+/** An adoption resumes or rolls back after a crash at each of its writes to the simulated under cluster. */
+class AdoptionWritesTest {
 
     @Test
-    void process_killedBeforeAndAfterEachWrite_anotherOneGoesOn(TestReporter reporter) {
+    void process_killedBeforeAndAfterEachWrite_anotherOneGoesOn() {
         Map<AdoptionCrashes, Integer> kills = new EnumMap<>(AdoptionCrashes.class);
         for (AdoptionCrashes call : AdoptionCrashes.values()) {
             // A write that is refused kills nobody after it, so that the last one is told by a kill before it.
@@ -25,6 +19,5 @@ class AdoptionWritesProof {
             }
         }
         assertThat(kills.values()).hasSize(AdoptionCrashes.values().length).allMatch(count -> count > 10);
-        Figure.publish(reporter, "kills: " + kills + "; a ready pod served after each, and the data stayed");
     }
 }

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.api.postgresql.PostgresqlClient;
-import io.hcp.testbed.proof.Figure;
-import io.hcp.testbed.proof.Proof;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestReporter;
 
-@Proof(
-        name = "postgresql-attacks",
-        shows = "a tenant of a PostgreSQL server gets at nothing of its neighbour's, nor at the server",
-        minutes = 2)
-class PostgresqlAttacksProof {
+/** A tenant of a shared PostgreSQL server cannot reach the data of another tenant, or the server's files and settings. */
+class PostgresqlAttacksIT {
     private static final String ATTACKER = "t234bcdfghjkmnpq";
     private static final String VICTIM = "t234bcdfghjkmnpqr";
     private static final String SECRET = "what the neighbour stored";
@@ -94,7 +88,7 @@ class PostgresqlAttacksProof {
     }
 
     @Test
-    void everyAttempt_ofOneTenantOnAnother_fails(TestReporter reporter) throws Exception {
+    void everyAttempt_ofOneTenantOnAnother_fails() throws Exception {
         try (PostgresServer server = new PostgresServer();
                 PostgresqlClient administrator = server.administrator()) {
             administrator.admit(ATTACKER);
@@ -102,35 +96,26 @@ class PostgresqlAttacksProof {
             try (Connection victim = server.open(VICTIM, VICTIM)) {
                 run(victim, "CREATE TABLE notes (value text)", "INSERT INTO notes VALUES ('" + SECRET + "')");
                 List<String> granted = new ArrayList<>();
-                int tried = 0;
                 for (String database : List.of(VICTIM, "postgres", "template1")) {
-                    tried++;
                     tell(
                             "enter database " + database,
                             () -> server.open(ATTACKER, database).close(),
                             granted);
                 }
-                tried++;
                 tell("enter without TLS", () -> server.openPlain(ATTACKER).close(), granted);
                 for (Map.Entry<String, String> attempt : attempts().entrySet()) {
-                    tried++;
                     try (Connection attacker = server.open(ATTACKER, ATTACKER)) {
                         tell(attempt.getKey(), () -> run(attacker, attempt.getValue()), granted);
                     }
                 }
                 for (Map.Entry<String, List<String>> trap : TRAPS.entrySet()) {
-                    tried++;
                     tell(trap.getKey(), () -> spring(server, administrator, trap.getValue()), granted);
                 }
                 assertThat(granted).containsExactlyInAnyOrderElementsOf(SHOWN);
                 assertThat(SHOWN).allSatisfy(name -> assertThat(guide()).contains(name));
                 run(victim, "INSERT INTO notes VALUES ('and goes on')");
-                int connections = exhaust(server);
+                exhaust(server);
                 run(victim, "INSERT INTO notes VALUES ('and goes on')");
-                Figure.publish(
-                        reporter,
-                        "%d attempts, %d refused, %d shown as listed; a tenant gets %d connections at most"
-                                .formatted(tried, tried - granted.size(), granted.size(), connections));
             }
         }
     }
@@ -191,7 +176,7 @@ class PostgresqlAttacksProof {
     }
 
     /** Opens connections as long as the server lets it. */
-    private static int exhaust(PostgresServer server) throws SQLException {
+    private static void exhaust(PostgresServer server) throws SQLException {
         List<Connection> open = new ArrayList<>();
         try {
             while (open.size() < 1_000) {
@@ -200,7 +185,6 @@ class PostgresqlAttacksProof {
             throw new AssertionError("there is no limit");
         } catch (SQLException e) {
             assertThat(e.getMessage()).contains("too many connections for role");
-            return open.size();
         } finally {
             for (Connection connection : open) {
                 connection.close();

@@ -19,8 +19,6 @@ import io.hcp.datastore.s3.S3BucketBuilder;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.bucket.FaultyProxy.Fault;
 import io.hcp.testbed.postgresql.TenantConfigMaps;
-import io.hcp.testbed.proof.Figure;
-import io.hcp.testbed.proof.Proof;
 import io.hcp.testbed.under.host.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,17 +35,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestReporter;
 import software.amazon.awssdk.services.s3.S3Client;
 
-@Proof(
-        name = "bucket-faults",
-        shows =
-                "a bucket that fails, stalls, reports wrong lengths or is full: no snapshot is called done that cannot be restored",
-        minutes = 8,
-        programs = "versitygw")
+/** When an S3 server fails, stalls, reports wrong lengths or is full, only restorable snapshots are reported as done. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class BucketFaultsProof implements BucketContract {
+class BucketFaultsIT implements BucketContract {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final SnapshotKey KEY = SnapshotKey.generate();
     private static final int MEGABYTES = 9;
@@ -70,7 +62,7 @@ class BucketFaultsProof implements BucketContract {
     private final HostedControlPlanes hcp = HostedControlPlanes.local(
             o -> o.dataDirectory(directory.resolve("data")).etcd(new GrpcEtcdConnector()));
 
-    BucketFaultsProof() throws IOException {}
+    BucketFaultsIT() throws IOException {}
 
     @BeforeAll
     void createTenant() {
@@ -142,24 +134,18 @@ class BucketFaultsProof implements BucketContract {
     }
 
     @Test
-    void take_eachFaultAtEachRequest_isDoneOnlyIfItCanBeRestored(TestReporter reporter) {
+    void take_eachFaultAtEachRequest_isDoneOnlyIfItCanBeRestored() {
         int cases = 0;
-        int done = 0;
         for (Fault fault : Fault.values()) {
             for (String request : REQUESTS) {
                 for (int times : List.of(1, Integer.MAX_VALUE)) {
-                    done += take("case-" + cases++, fault, request, times) ? 1 : 0;
+                    take("case-" + cases++, fault, request, times);
                 }
             }
-            System.out.println("  " + fault + ": " + done + " of " + cases + " done so far");
         }
-        Figure.publish(
-                reporter,
-                "%d faults at %d kinds of request, once and always: %d snapshots were called done and all are whole; %d failed with a typed error and were finished by resume()"
-                        .formatted(Fault.values().length, REQUESTS.size(), done, cases - done));
     }
 
-    private boolean take(String folder, Fault fault, String request, int times) {
+    private void take(String folder, Fault fault, String request, int times) {
         boolean stalls = fault == Fault.STALLS || fault == Fault.STALLS_HALFWAY;
         SnapshotBucket faulty = snapshots(folder, proxy.url(), Duration.ofMillis(stalls ? 500 : 30_000));
         SnapshotBucket healthy = snapshots(folder, store.url(), LIMIT);
@@ -187,11 +173,10 @@ class BucketFaultsProof implements BucketContract {
                 .hasSize(1)
                 .containsAll(taken.stream().toList());
         healthy.retain("acme", 0);
-        return taken.isPresent();
     }
 
     @Test
-    void resume_lastPartHasFailed_sendsItAloneAndTheTenantIsRestored(TestReporter reporter) {
+    void resume_lastPartHasFailed_sendsItAloneAndTheTenantIsRestored() {
         proxy.spoil(line -> Optional.of(Fault.FAILS).filter(any -> line.contains("partNumber=2")));
         assertThatThrownBy(() -> snapshots("resumed", proxy.url(), LIMIT).take(acme(), KEY.recipient()))
                 .isInstanceOf(HcpException.class);
@@ -213,8 +198,5 @@ class BucketFaultsProof implements BucketContract {
             assertThat(copy.names()).filteredOn(map -> map.startsWith("noise-")).hasSize(MEGABYTES);
         }
         hcp.delete("copy").await(LIMIT);
-        Figure.publish(
-                reporter,
-                "an upload that failed at the last of 2 parts sent that part alone, and a tenant was restored from it");
     }
 }

@@ -10,8 +10,6 @@ import io.hcp.core.SnapshotKey;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.local.RealStore;
-import io.hcp.testbed.proof.Figure;
-import io.hcp.testbed.proof.Proof;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,23 +23,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Proof(
-        name = "postgresql-versions",
-        shows =
-                "on PostgreSQL 16 and 17 a local tenant logs in by certificate, by password and by a rotated one, which no argument or log shows",
-        minutes = 5,
-        programs = "kine")
-class VersionsProof {
+/** On PostgreSQL 16 and 17, a local tenant logs in with a certificate, a password and a rotated password. */
+class PostgresqlVersionsIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
     @ParameterizedTest
     @ValueSource(ints = {16, 17})
-    void tenant_eachLogin_keepsItsObjects(int major, @TempDir Path data, TestReporter reporter) throws Exception {
+    void tenant_eachLogin_keepsItsObjects(int major, @TempDir Path data) throws Exception {
         PostgresServer.Secrets secrets = (secret, entry, text) -> RealStore.write(data, secret, entry, text);
         try (PostgresServer server = new PostgresServer("127.0.0.1", major);
                 HostedControlPlanes hcp = HostedControlPlanes.local(
@@ -83,7 +75,6 @@ class VersionsProof {
             }
             assertThat(server.ask("SELECT rolname FROM pg_roles WHERE rolname !~ '^(pg_|hcp_|postgres$)'"))
                     .isEmpty();
-            Figure.publish(reporter, "PostgreSQL " + server.version() + ": certificate, password, rotated password");
         }
     }
 
