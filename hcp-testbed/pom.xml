@@ -11,8 +11,6 @@
   <description>An imagined machine and contract suites for tests, real components, and the proofs of what this library promises</description>
 
   <properties>
-    <!-- "examples/run proof slow-tests" runs these. -->
-    <test.excluded>slow</test.excluded>
     <automatic.module.name>io.hcp.testbed</automatic.module.name>
   </properties>
 
@@ -113,7 +111,6 @@
           <environmentVariables>
             <HCP_PORT_RANGE>2${surefire.forkNumber}000-2${surefire.forkNumber}999</HCP_PORT_RANGE>
           </environmentVariables>
-          <excludedGroups>${test.excluded}</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
         <executions>

@@ -13,12 +13,10 @@ import io.hcp.testbed.maintain.StandInCluster;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /** A real API server whose admission policies change the objects of tenants. */
-@Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AdmissionIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);

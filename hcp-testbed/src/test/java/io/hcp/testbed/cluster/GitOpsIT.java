@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -187,7 +186,6 @@ class GitOpsIT {
     }
 
     @Test
-    @Tag("slow")
     void clientSideApply_ofAFile_isCarriedOutAndLeftAsItIs() {
         assertApplies("beta", List.of());
     }

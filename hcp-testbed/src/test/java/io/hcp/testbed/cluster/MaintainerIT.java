@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Maintainers on a real API server, of a control plane without nodes: objects are made, pods wait. */
@@ -145,7 +144,6 @@ class MaintainerIT {
 
     /** What somebody asks for goes before what another process does unasked, and not before what was asked for there. */
     @Test
-    @Tag("slow")
     void apply_whileAnotherProcessWaitsForPods_goesBeforeThat() {
         maintain();
         write("wanted");

@@ -72,7 +72,6 @@ class NamespaceDeletionIT {
     }
 
     @Test
-    @Tag("slow")
     @Tag("remedy")
     void delete_namespaceIsBeingDeleted_letsTenantsAndNamespaceGo() {
         create(NAMESPACE);

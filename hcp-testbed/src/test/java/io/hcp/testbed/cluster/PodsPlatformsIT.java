@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -84,7 +83,6 @@ class PodsPlatformsIT {
     }
 
     @Test
-    @Tag("slow")
     void pods_ofATenantWithLimits_areAdmitted_andOthersAreExplained() {
         try (HostedControlPlanes hcp =
                 HostedControlPlanes.on(KubernetesBackend.using(under.client()).inNamespace(NAMESPACE))) {

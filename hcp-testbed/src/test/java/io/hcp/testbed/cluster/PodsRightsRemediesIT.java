@@ -25,7 +25,6 @@ import org.junit.jupiter.api.TestInstance;
 /** A real API server that lacks something, or refuses it, until somebody does what the errors say. */
 @Tag("remedy")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("slow")
 class PodsRightsRemediesIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String NAMESPACE = "tenants";

@@ -42,7 +42,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -316,7 +315,6 @@ class SharedStoreIT {
 
     /** With the namespace go the Secrets by which the etcd is entered, at once. */
     @Test
-    @Tag("slow")
     @Order(6)
     void delete_namespaceIsBeingDeleted_letsTenantDataStoreAndNamespaceGo() {
         client.namespaces().withName(NAMESPACE).delete();

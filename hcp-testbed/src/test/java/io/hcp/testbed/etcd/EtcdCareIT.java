@@ -114,7 +114,6 @@ class EtcdCareIT {
     }
 
     @Test
-    @Tag("slow")
     void reclaim_threeMembersWithoutSpace_takeWritesAgain() {
         try (EtcdProcess one = EtcdProcess.single(authority, QUOTA);
                 EtcdProcess two = new EtcdProcess(authority, "etcd-1");
@@ -137,7 +136,6 @@ class EtcdCareIT {
     }
 
     @Test
-    @Tag("slow")
     void members_oneForAnother_keepAllKeys() {
         try (EtcdProcess old = EtcdProcess.single(authority);
                 EtcdProcess next = new EtcdProcess(authority, "etcd-1");
@@ -164,7 +162,6 @@ class EtcdCareIT {
     }
 
     @Test
-    @Tag("slow")
     @Tag("remedy")
     void reclaim_memberHasOtherData_worksOnceItIsReplacedAndTheAlarmDisarmed() {
         try (EtcdProcess one = EtcdProcess.single(authority);

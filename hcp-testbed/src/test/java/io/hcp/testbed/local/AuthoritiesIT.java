@@ -24,7 +24,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -76,7 +75,6 @@ class AuthoritiesIT {
     }
 
     @Test
-    @Tag("slow")
     void providedAuthority_whole_isUsedAndLeftAlone() throws IOException {
         Path secret = secret("corporate");
         String certificate = Files.readString(secret.resolve("tls.crt"));

@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +77,6 @@ class CrashIT {
     }
 
     @Test
-    @Tag("slow")
     void jvmKilled_nextOneMaintains_finishesAndRestartsWhatEnds() throws Exception {
         String name = "kept";
         assertThat(run("create", name, "5 after start etcd")).isEqualTo(KILLED);
@@ -116,7 +114,6 @@ class CrashIT {
     }
 
     @Test
-    @Tag("slow")
     void ephemeralTenant_jvmKilled_leavesNothing() throws Exception {
         Path temporary = Files.createDirectory(TESTBED.directory().resolve("temporary"));
         Process jvm = TenantProcess.start(
@@ -152,7 +149,6 @@ class CrashIT {
     }
 
     @Test
-    @Tag("slow")
     void apply_whileAComponentIsRestarted_endsWithOneOfEach() {
         CompletableFuture<HostedControlPlanes> hcp = new CompletableFuture<>();
         CompletableFuture<Operation> begun = new CompletableFuture<>();

@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Random;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -52,7 +51,6 @@ class FailureIT {
     }
 
     @Test
-    @Tag("slow")
     void port_heldByAnotherProgram_isNamedWithItsHolder() throws IOException {
         TenantControlPlane tenant;
         try (ServerSocket holder = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
@@ -72,7 +70,6 @@ class FailureIT {
     }
 
     @Test
-    @Tag("slow")
     void ports_chosenByTwoInstancesAtTheSameTime_areExchangedUntilTheyFit() throws IOException {
         // Both draw the same numbers and see the same ports free; the kernel decides, and the loser takes others.
         Path other = Files.createDirectories(TESTBED.directory().resolve("other"));

@@ -34,7 +34,6 @@ class RecordIT {
     static final LocalTestbed TESTBED = new LocalTestbed();
 
     @Test
-    @Tag("slow")
     void apply_planOfATenantThatWasMadeMeanwhile_isStale() {
         try (HostedControlPlanes hcp = TESTBED.open()) {
             Plan first = hcp.plan(describe("twice"));
@@ -96,7 +95,6 @@ class RecordIT {
     }
 
     @Test
-    @Tag("slow")
     @Tag("data-safety")
     void apply_recordLost_readsWhatFormerKeysEncrypted() throws IOException {
         Path record = TESTBED.tenant("lost").resolve("tenant.yaml");

@@ -11,12 +11,10 @@ import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.testbed.BulkyObjects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A real etcd refuses writes once its file has its quota, and also API servers then cannot make it forget. */
-@Tag("slow")
 class SpaceIT {
     private static final String NAME = "acme";
 

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** An upgrade whose images are missing, with a real API server and real controllers; only the node is a stand-in. */
 @Tag("data-safety")
-@Tag("slow")
 class UpgradeIT {
     private static final String NAMESPACE = "tenants";
     private static final Duration LIMIT = Duration.ofMinutes(5);

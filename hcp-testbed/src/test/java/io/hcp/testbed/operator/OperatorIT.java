@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,7 +108,6 @@ class OperatorIT {
     }
 
     @Test
-    @Tag("slow")
     void operator_olderDefinition_endsWithARemedyThatWorks() throws IOException {
         terminal.run("kubectl annotate --overwrite crd datastores.hcp.io hcp.io/crd-revision=1");
         try (OperatorProcess refused = new OperatorProcess(terminal, "refused")) {

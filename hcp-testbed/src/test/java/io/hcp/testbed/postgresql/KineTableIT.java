@@ -32,7 +32,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,7 +72,6 @@ class KineTableIT {
     }
 
     @Test
-    @Tag("slow")
     void watch_begunWhileOthersWriteAndTheDatabaseCrashes_isToldOfEverything() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         List<KineProcess> replicas = new ArrayList<>();

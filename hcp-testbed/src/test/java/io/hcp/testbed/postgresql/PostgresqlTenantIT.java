@@ -21,12 +21,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A tenant whose objects are in PostgreSQL differs by one line of its description. */
-@Tag("slow")
 class PostgresqlTenantIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
