@@ -38,13 +38,20 @@ public final class EncryptionFile {
                 || !(providers.get(0) instanceof Map<?, ?> provider)) {
             throw damaged();
         }
-        return Arrays.stream(EncryptionProvider.values())
+        if (provider.containsKey("identity")) {
+            return Optional.empty();
+        }
+        EncryptionAtRest.Builder writer = EncryptionAtRest.builder()
+                .resources(resources.stream().map(String::valueOf).toList());
+        if (provider.containsKey(EncryptionState.provider(EncryptionState.KMS_KEY))) {
+            return Optional.of(writer.kms(true).build());
+        }
+        // An unknown provider must not be taken for "unencrypted": the next rollout would write in plaintext.
+        return Optional.of(Arrays.stream(EncryptionProvider.values())
                 .filter(known -> provider.containsKey(known.toString()))
                 .findFirst()
-                .map(known -> EncryptionAtRest.builder()
-                        .provider(known)
-                        .resources(resources.stream().map(String::valueOf).toList())
-                        .build());
+                .map(known -> writer.provider(known).build())
+                .orElseThrow(EncryptionFile::damaged));
     }
 
     private static @Nullable Object read(String text) {
@@ -68,8 +75,8 @@ public final class EncryptionFile {
      * @return true if the same objects are written with the same key
      */
     public static boolean isSame(Optional<EncryptionAtRest> one, Optional<EncryptionAtRest> other) {
-        return one.map(EncryptionAtRest::provider).equals(other.map(EncryptionAtRest::provider))
-                && one.map(EncryptionAtRest::kms).equals(other.map(EncryptionAtRest::kms))
+        // With KMS, the provider field has no effect.
+        return one.map(EncryptionState.NONE::keyFor).equals(other.map(EncryptionState.NONE::keyFor))
                 && one.map(EncryptionState::resourcesOf).equals(other.map(EncryptionState::resourcesOf));
     }
 }

@@ -36,7 +36,7 @@ record CheckedRollout(StepContext step) {
 
     /** Throws with kind {@code COMPONENT_FAILED} if a replica fails; the old ones that are left go on serving. */
     void run() {
-        DesiredObjects desired = step.desired();
+        DesiredObjects desired = step.desired(step.nextRollout());
         ClusterObject released = desired.deployment();
         ClusterObject held = released.with(HOLD_SECONDS, "spec", "minReadySeconds");
         Rollout rollout = new Rollout(step.cache(), step.cluster(), step.time());

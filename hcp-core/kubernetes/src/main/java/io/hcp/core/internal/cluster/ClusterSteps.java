@@ -85,7 +85,7 @@ final class ClusterSteps {
             case CREATE_AUTHORITIES -> credentials.createAuthorities(approved.spec());
             case CREATE_KEY -> createKey();
             case EXPOSE -> new Exposure(cache, cluster, lease, applying, approved).expose();
-            case ISSUE -> credentials.issue(step.isPlanned(ClusterTask.SHARE_KEY) ? readingAlone() : approved.record());
+            case ISSUE -> credentials.issue(step.nextRollout());
             case ADMIT -> cache.stores().holding(lease).tenants().admit(lease, approved.spec());
             case REVOKE_LOGINS -> revokeLogins();
             case START_DATASTORE -> etcd.start();
@@ -264,15 +264,10 @@ final class ClusterSteps {
         prepareTunnel();
     }
 
-    /** With the new encryption key for reading, and the one of before for writing. */
-    private TenantRecord readingAlone() {
-        return KeyRollout.first(approved.record(), cache.secrets());
-    }
-
     /** Only when all replicas have begun with the key are they given the file by which they write with it. */
     private String shareKey() {
         prepareControlPlane();
-        TenantRecord first = readingAlone();
+        TenantRecord first = step.nextRollout();
         DesiredObjects desired = step.desired(first);
         String unused = credentials.issue(first) + step.apply(desired.controlPlane());
         String replicas = new Rollout(cache, cluster, time).await(first, desired, false);

@@ -53,6 +53,13 @@ record StepContext(
         return desired(approved.record());
     }
 
+    /** Returns the record for the next rollout. If an encryption key has to be shared first, replicas only read with that key. */
+    TenantRecord nextRollout() {
+        return isPlanned(ClusterTask.SHARE_KEY)
+                ? KeyRollout.first(approved.record(), cache.secrets())
+                : approved.record();
+    }
+
     DesiredObjects desired(TenantRecord tenant) {
         return KeyAnnotations.added(
                 cache.desired(tenant, cache.stores().address(tenant.spec())), tenant.spec(), cache.secrets());

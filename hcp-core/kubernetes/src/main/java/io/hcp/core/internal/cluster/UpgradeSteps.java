@@ -98,8 +98,8 @@ record UpgradeSteps(StepContext step) {
                                 .withSpec(tenant.spec()));
         step.cache().journal().writeNow();
         StepContext former = describe(state.reached());
-        String unused =
-                former.apply(former.desired().controlPlane()) + convergence().run(described(state.reached()));
+        String unused = former.apply(former.desired(former.nextRollout()).controlPlane())
+                + convergence().run(described(state.reached()));
         record(UpgradeState::ended);
         return new HcpException(
                 ErrorKind.COMPONENT_FAILED,
@@ -115,7 +115,12 @@ record UpgradeSteps(StepContext step) {
     /** Stores a version and the files of its pods; returns what steps with it work with. */
     private StepContext describe(KubernetesVersion version) {
         ClusterSteps steps = convergence().plan(described(version));
-        String unused = steps.carryOut(ClusterTask.RECORD) + steps.carryOut(ClusterTask.ISSUE);
+        String unused = steps.carryOut(ClusterTask.RECORD);
+        if (steps.context()
+                .isPlanned(ClusterTask.CREATE_KEY)) { // the spec was edited while the upgrade was interrupted
+            unused = steps.carryOut(ClusterTask.CREATE_KEY);
+        }
+        unused = steps.carryOut(ClusterTask.ISSUE);
         return steps.context();
     }
 
