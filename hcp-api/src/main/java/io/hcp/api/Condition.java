@@ -67,6 +67,12 @@ public record Condition(String type, Status status, String reason, String messag
     /** Whether the last rotation is over; until then the reason is its stage. Absent if there never was one. */
     public static final String KEYS_ROTATED = "KeysRotated";
 
+    /**
+     * False while a tenant that uses KMS may have objects that are stored unencrypted; true once a rotation of the encryption keys has
+     * rewritten them. Absent if the tenant does not use KMS, or has never been in doubt.
+     */
+    public static final String STORED_OBJECTS_ENCRYPTED = "StoredObjectsEncrypted";
+
     /** False while a tenant that was adopted from Kamaji is not confirmed yet; the reason is the stage. Absent afterwards. */
     public static final String ADOPTION_COMPLETE = "AdoptionComplete";
 

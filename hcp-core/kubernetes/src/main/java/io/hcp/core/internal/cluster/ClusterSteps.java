@@ -149,6 +149,7 @@ final class ClusterSteps {
     }
 
     private String markRestoring() {
+        new KmsCoverage(cache, cluster, time).reset(lease); // the snapshot may have unencrypted objects
         String marked = restoring().record(credentials);
         forgetNote();
         return marked;
@@ -359,6 +360,7 @@ final class ClusterSteps {
     private String awaitReady() {
         new Replicas(cache, cluster).awaitReady(time, READY_LIMIT);
         new MemberReadiness(cache, cluster, time).recheck(lease);
+        new KmsCoverage(cache, cluster, time).update(lease);
         return "every replica says so, and pods can be created";
     }
 }

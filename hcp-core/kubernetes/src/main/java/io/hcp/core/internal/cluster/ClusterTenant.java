@@ -254,6 +254,7 @@ final class ClusterTenant implements BuiltInTenant {
     @Override
     public void adopt(Lease lease) {
         new CertificateStatus(cache, cluster, time).tell(lease);
+        new KmsCoverage(cache, cluster, time).update(lease);
         new ApiReach(cache, cluster).tell(lease, time);
         new RotationRecord(cache, cluster, time).tell(lease);
         new ClusterUpgrade(cache, cluster, time).recordEnd(lease);
@@ -266,6 +267,7 @@ final class ClusterTenant implements BuiltInTenant {
         if (!problem.retryable()) {
             cache.journal().refuse(lease, Ids.operation(random), problem, found);
             Credentials.renewPresent(cache, cluster, time, lease);
+            new KmsCoverage(cache, cluster, time).update(lease);
             new CertificateStatus(cache, cluster, time).tell(lease);
             new MemberReadiness(cache, cluster, time).update(lease);
         }
@@ -350,6 +352,7 @@ final class ClusterTenant implements BuiltInTenant {
                                 OpenAdoption.condition(own),
                                 StatusConditions.told(own.object(), Condition.MANIFESTS_APPLIED),
                                 StatusConditions.told(own.object(), Condition.KEYS_ROTATED),
+                                StatusConditions.told(own.object(), Condition.STORED_OBJECTS_ENCRYPTED),
                                 StatusConditions.told(own.object(), Condition.API_REACHABLE))
                         .flatMap(Optional::stream)
                         .toList(),

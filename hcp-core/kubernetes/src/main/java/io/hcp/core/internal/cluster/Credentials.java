@@ -82,6 +82,10 @@ final class Credentials {
                 fresh.serviceAccountKey().privateKeyPem());
         nameStore(made, tenant);
         markServed(made, false);
+        if (KmsCoverage.writesWithKms(tenant)) {
+            made.computeIfPresent(
+                    cache.names().authority(Authority.CLUSTER), (name, secret) -> KmsCoverage.marked(secret));
+        }
         made.values().forEach(this::create);
         cache.made(new SecretTexts(cache.names(), made), fresh);
         return "Secrets " + String.join(", ", made.keySet());

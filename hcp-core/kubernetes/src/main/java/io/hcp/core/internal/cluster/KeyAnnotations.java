@@ -16,9 +16,12 @@ final class KeyAnnotations {
     private static final String TUNNEL = "hcp.io/tunnel-certificate";
     private static final String GENERATIONS = "hcp.io/generations";
 
+    /** Replicas of a KMS tenant without it were started by a library version that could leave them writing in plaintext. */
+    private static final String ENCRYPTION = "hcp.io/encryption";
+
     private KeyAnnotations() {}
 
-    /** Pods of a tenant without a tunnel whose keys were never rotated get no annotation. */
+    /** Pods of a tenant without a tunnel and without KMS whose keys were never rotated get no annotation. */
     static DesiredObjects added(DesiredObjects desired, TenantControlPlane tenant, SecretTexts secrets) {
         Optional<String> tunnel = secrets.read(TunnelServer.CERTIFICATE + ".crt")
                 .filter(certificate -> tenant.addons().konnectivity())
@@ -34,8 +37,17 @@ final class KeyAnnotations {
         // Members reload their own certificates, so that only whom they trust counts.
         Optional<String> trusted =
                 etcd.map(stages -> stages.replace(Stage.SIGNING.toString(), Stage.TRUSTED.toString()));
-        return desired.withDeployment(with(with(desired.deployment(), TUNNEL, tunnel), GENERATIONS, all))
+        Optional<String> kms = Optional.of("kms").filter(any -> KmsCoverage.writesWithKms(tenant));
+        ClusterObject deployment = with(with(desired.deployment(), TUNNEL, tunnel), GENERATIONS, all);
+        return desired.withDeployment(with(deployment, ENCRYPTION, kms))
                 .withStatefulSet(set -> with(set, GENERATIONS, trusted));
+    }
+
+    /** Whether the replicas of a Deployment are known to encrypt with KMS. */
+    static boolean hasKms(ClusterObject deployment) {
+        return deployment
+                .text("spec", "template", "metadata", "annotations", ENCRYPTION)
+                .isPresent();
     }
 
     /** For example {@code ca: 1 trusted, 2 signing}. */

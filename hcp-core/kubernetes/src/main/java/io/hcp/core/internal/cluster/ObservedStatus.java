@@ -31,6 +31,23 @@ record ObservedStatus(TenantCache cache, UnderCluster cluster, Time time) {
         }
     }
 
+    /** Removes a condition if the status has it. */
+    void remove(Lease lease, String type) {
+        cache.resource()
+                .known()
+                .map(OwnObject::object)
+                .filter(own -> StatusConditions.told(own, type).isPresent())
+                .ifPresent(own -> edit(
+                        lease,
+                        own,
+                        object -> object.with(
+                                object.objects("status", "conditions").stream()
+                                        .filter(condition -> !type.equals(condition.get("type")))
+                                        .toList(),
+                                "status",
+                                "conditions")));
+    }
+
     void edit(Lease lease, ClusterObject before, UnaryOperator<ClusterObject> change) {
         cache.resource().editStatus(lease, change);
         ClusterObject after = cache.resource().known().map(OwnObject::object).orElse(before);

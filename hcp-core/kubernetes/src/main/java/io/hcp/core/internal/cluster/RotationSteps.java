@@ -146,9 +146,10 @@ record RotationSteps(StepContext step) {
         Replicas serving = new Replicas(step.cache(), step.cluster());
         TenantConnection api = step.cluster().pods().connect(serving.readyPod(), serving.authorities());
         try {
-            return new ReEncryption(api)
-                            .run(step.approved().record().encryption().resources()) + " objects, written by "
-                    + replicas;
+            int count = new ReEncryption(api)
+                    .run(step.approved().record().encryption().resources());
+            new KmsCoverage(step.cache(), step.cluster(), step.time()).recordReEncryption(step.lease());
+            return count + " objects, written by " + replicas;
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.BLOCKED || !state.request().revoke()) {
                 throw e;
@@ -165,6 +166,7 @@ record RotationSteps(StepContext step) {
                 found.in(RotationStage.WITHDRAWING),
                 generations().change(KeyGenerations.Change.WITHDRAW_OTHERS).texts());
         changeEncryption(state, keys -> keys.rewritten(encryption()));
+        new KmsCoverage(step.cache(), step.cluster(), step.time()).update(step.lease()); // the tenant may have left KMS
         return converge();
     }
 

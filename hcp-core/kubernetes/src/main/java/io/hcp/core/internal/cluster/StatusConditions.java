@@ -61,7 +61,8 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
                 Condition.DATASTORE_HAS_SPACE,
                 Condition.DATASTORE_MEMBERS_READY,
                 Condition.API_REACHABLE,
-                Condition.KEYS_ROTATED));
+                Condition.KEYS_ROTATED,
+                Condition.STORED_OBJECTS_ENCRYPTED));
         if (stalled || !object.objects("spec", "addons", "manifests").isEmpty()) {
             types.add(Condition.MANIFESTS_APPLIED);
         }

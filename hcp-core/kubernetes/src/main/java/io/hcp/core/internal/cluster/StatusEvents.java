@@ -31,7 +31,8 @@ final class StatusEvents {
             Condition.DATASTORE_HAS_SPACE,
             Condition.DATASTORE_MEMBERS_READY,
             Condition.API_REACHABLE,
-            Condition.MANIFESTS_APPLIED);
+            Condition.MANIFESTS_APPLIED,
+            Condition.STORED_OBJECTS_ENCRYPTED);
 
     private StatusEvents() {}
 
