@@ -73,6 +73,12 @@ public record Condition(String type, Status status, String reason, String messag
      */
     public static final String STORED_OBJECTS_ENCRYPTED = "StoredObjectsEncrypted";
 
+    /**
+     * False while the pods of a tenant mount a Secret of a control plane or of a datastore that is not meant for them; the message names
+     * it. Absent if that was never observed.
+     */
+    public static final String SECRETS_ISOLATED = "SecretsIsolated";
+
     /** False while a tenant that was adopted from Kamaji is not confirmed yet; the reason is the stage. Absent afterwards. */
     public static final String ADOPTION_COMPLETE = "AdoptionComplete";
 

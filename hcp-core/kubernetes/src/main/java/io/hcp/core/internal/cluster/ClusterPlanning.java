@@ -37,6 +37,8 @@ record ClusterPlanning(TenantCache cache, UnderCluster cluster, Time time) {
         if (isChange) {
             requireReferences(wanted);
         } else {
+            // A refused spec no longer counts as a change, and must stay refused.
+            new NamedCertificates(cluster, time).requireAgain(wanted.networkProfile(), found);
             new ContainerSecrets(cluster).requireAgain(wanted.controlPlane(), cache.names());
         }
         manifests.requireAdded(wanted, found);
@@ -64,7 +66,7 @@ record ClusterPlanning(TenantCache cache, UnderCluster cluster, Time time) {
 
     /** Throws unless the Secrets that a description names are there, and are meant for it. */
     void requireReferences(TenantControlPlane wanted) {
-        new NamedCertificates(new ProvidedSecrets(cluster, time)).require(wanted.networkProfile());
+        new NamedCertificates(cluster, time).require(wanted.networkProfile());
         new ContainerSecrets(cluster).require(wanted.controlPlane());
     }
 

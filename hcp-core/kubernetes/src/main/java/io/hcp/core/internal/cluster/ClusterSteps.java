@@ -360,6 +360,7 @@ final class ClusterSteps {
     private String awaitReady() {
         new Replicas(cache, cluster).awaitReady(time, READY_LIMIT);
         new MemberReadiness(cache, cluster, time).recheck(lease);
+        new SecretExposure(cache, cluster, time).recheck(lease);
         new KmsCoverage(cache, cluster, time).update(lease);
         return "every replica says so, and pods can be created";
     }

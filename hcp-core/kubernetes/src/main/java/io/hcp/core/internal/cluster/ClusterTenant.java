@@ -222,6 +222,7 @@ final class ClusterTenant implements BuiltInTenant {
                 .resolve(
                         new Snapshots(cache, cluster, time, random).wanted(restoration, all),
                         Optional.of(restoration.head().tenant()));
+        new NamedCertificates(cluster, time).requireToRestore(wanted.networkProfile());
         new ContainerSecrets(cluster).require(wanted.controlPlane());
         StorePart.requireFits(
                 cache.stores(), wanted, restoration, all.own().isEmpty(), cluster.serverTime(time.instant()));
@@ -255,6 +256,7 @@ final class ClusterTenant implements BuiltInTenant {
     public void adopt(Lease lease) {
         new CertificateStatus(cache, cluster, time).tell(lease);
         new KmsCoverage(cache, cluster, time).update(lease);
+        new SecretExposure(cache, cluster, time).recheck(lease);
         new ApiReach(cache, cluster).tell(lease, time);
         new RotationRecord(cache, cluster, time).tell(lease);
         new ClusterUpgrade(cache, cluster, time).recordEnd(lease);
@@ -267,6 +269,7 @@ final class ClusterTenant implements BuiltInTenant {
         if (!problem.retryable()) {
             cache.journal().refuse(lease, Ids.operation(random), problem, found);
             Credentials.renewPresent(cache, cluster, time, lease);
+            new SecretExposure(cache, cluster, time).check(lease);
             new KmsCoverage(cache, cluster, time).update(lease);
             new CertificateStatus(cache, cluster, time).tell(lease);
             new MemberReadiness(cache, cluster, time).update(lease);
@@ -352,6 +355,7 @@ final class ClusterTenant implements BuiltInTenant {
                                 OpenAdoption.condition(own),
                                 StatusConditions.told(own.object(), Condition.MANIFESTS_APPLIED),
                                 StatusConditions.told(own.object(), Condition.KEYS_ROTATED),
+                                StatusConditions.told(own.object(), Condition.SECRETS_ISOLATED),
                                 StatusConditions.told(own.object(), Condition.STORED_OBJECTS_ENCRYPTED),
                                 StatusConditions.told(own.object(), Condition.API_REACHABLE))
                         .flatMap(Optional::stream)

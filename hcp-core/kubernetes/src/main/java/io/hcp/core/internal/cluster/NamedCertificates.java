@@ -4,39 +4,134 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.NetworkProfile;
-import io.hcp.core.internal.datastore.StoreAccess.Secrets;
+import io.hcp.core.internal.cluster.Observation.Found;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.render.ControlPlaneObjects;
+import io.hcp.core.internal.time.Time;
 import io.hcp.pki.Credential;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/**
- * The certificates that users bring for names of the API server.
- *
- * @param secrets has them
- */
-record NamedCertificates(Secrets secrets) {
+/** Checks the certificates that users provide for names of the API server. Its pods mount these Secrets, including their keys. */
+record NamedCertificates(UnderCluster cluster, Time time) {
     private static final int DNS_NAME = 2;
 
-    /** Throws if one is not there or cannot be used: pods would wait for it, or clients would not trust the API server. */
+    /** Throws if a Secret is missing, unusable, or belongs to a control plane or datastore. */
     void require(NetworkProfile network) {
+        require(network, List.of(), false);
+    }
+
+    /**
+     * Checks a spec that was seen before, and may have been refused then. The owners of Secrets are always checked. Other faults do not
+     * block a tenant whose pods already mount the Secret for the same hostname.
+     */
+    void requireAgain(NetworkProfile network, Found found) {
+        ClusterObject deployment =
+                found.live().get("Deployment " + found.secrets().names().controlPlane());
+        List<String> mounted = deployment == null ? List.of() : mounted(deployment);
+        require(network, mounted, !mounted.isEmpty() && hasSameHostname(network, found));
+    }
+
+    /** Checks the spec of a restore, which cannot be edited if it is a snapshot's. All pods start anew, and need the Secrets. */
+    void requireToRestore(NetworkProfile network) {
+        Map<String, ClusterObject> secrets = readUnowned(network, network.namedCertificates());
+        for (String name : network.namedCertificates()) {
+            if (!secrets.containsKey(name)) {
+                throw new ProvidedSecrets(cluster, time).missing(name);
+            }
+        }
+    }
+
+    private void require(NetworkProfile network, List<String> mounted, boolean sameHostname) {
+        Map<String, ClusterObject> secrets = readUnowned(network, mounted);
+        ProvidedSecrets provided = new ProvidedSecrets(cluster, time);
         for (int i = 0; i < network.namedCertificates().size(); i++) {
-            String path = "spec.networkProfile.namedCertificates[" + i + "]";
-            String secret = network.namedCertificates().get(i);
-            UnaryOperator<String> entries = secrets.entries(secret);
-            X509Certificate certificate = certificate(path, secret, entries);
+            String path = path(i);
+            String name = network.namedCertificates().get(i);
+            if (sameHostname && mounted.contains(name)) {
+                continue;
+            }
+            ClusterObject secret = Optional.ofNullable(secrets.get(name)).orElseThrow(() -> provided.missing(name));
+            X509Certificate certificate = certificate(path, name, provided.entries(secret));
             network.hostname().filter(host -> isFor(certificate, host)).ifPresent(host -> {
                 throw new InvalidSpecException(Problem.of(
                         "CertificateOfEndpoint",
                         path,
-                        secret,
+                        name,
                         "use a certificate for other names than " + host
                                 + ", where kubeconfigs and nodes expect the tenant's own"));
             });
         }
+    }
+
+    /**
+     * Returns the Secrets that exist, by name. Throws for foreign ones, before any other fault can hide them.
+     *
+     * @param mounted those that pods have or had; for the others, the caller reports missing entries
+     */
+    private Map<String, ClusterObject> readUnowned(NetworkProfile network, List<String> mounted) {
+        List<String> names = network.namedCertificates();
+        List<ClusterObject> stores = names.isEmpty() ? List.of() : SecretOwners.stores(cluster);
+        Map<String, ClusterObject> secrets = new HashMap<>();
+        List<Problem> problems = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            String path = path(i);
+            String name = names.get(i);
+            Optional<ClusterObject> secret = cluster.objects().get(Kind.SECRET, name);
+            secret.ifPresent(found -> secrets.put(name, found));
+            secret.flatMap(found -> mounted.contains(name) ? whyForeign(found, stores) : owner(found, stores))
+                    .ifPresent(reason -> problems.add(Problem.of(
+                            "SecretOfAnother",
+                            path,
+                            name,
+                            "Secret %s %s: remove the entry, or name a Secret that you have created for this purpose"
+                                    .formatted(name, reason))));
+        }
+        if (!problems.isEmpty()) {
+            throw new InvalidSpecException(problems);
+        }
+        return secrets;
+    }
+
+    /** Returns why pods must not have a Secret. One without a certificate is meant for something else, such as snapshots. */
+    static Optional<String> whyForeign(ClusterObject secret, List<ClusterObject> stores) {
+        boolean isCertificate = secret.object("data").keySet().containsAll(List.of("tls.crt", "tls.key"));
+        return owner(secret, stores)
+                .or(() -> isCertificate ? Optional.empty() : Optional.of("is not a TLS certificate"));
+    }
+
+    private static Optional<String> owner(ClusterObject secret, List<ClusterObject> stores) {
+        return SecretOwners.any(secret, stores).map(owner -> "belongs to " + owner);
+    }
+
+    private static String path(int index) {
+        return "spec.networkProfile.namedCertificates[" + index + "]";
+    }
+
+    private static boolean hasSameHostname(NetworkProfile network, Found found) {
+        return found.own()
+                .flatMap(own -> AcceptedSpecs.last(own.object()))
+                .filter(last -> !last.networkProfile().hostname().equals(network.hostname()))
+                .isEmpty();
+    }
+
+    /** Returns the names of the Secrets that the pod template of a Deployment mounts as named certificates. */
+    static List<String> mounted(ClusterObject deployment) {
+        return deployment.objects("spec", "template", "spec", "volumes").stream()
+                .filter(volume -> ControlPlaneObjects.isCertificateVolume(Models.text(volume, "name")))
+                .map(volume -> Models.text(volume, "secret", "secretName"))
+                .toList();
     }
 
     private static X509Certificate certificate(String path, String secret, UnaryOperator<String> entries) {

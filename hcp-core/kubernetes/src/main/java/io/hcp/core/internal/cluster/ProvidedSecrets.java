@@ -7,10 +7,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
-import io.hcp.core.internal.cluster.record.StoreObject;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.datastore.StoreAccess;
-import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.time.Time;
 import io.hcp.pki.Authority;
 import io.hcp.pki.ProvidedAuthority;
@@ -19,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Authorities and certificates that the user brings, as Secrets in the tenants' namespace. */
@@ -40,49 +38,46 @@ record ProvidedSecrets(UnderCluster cluster, Time time) implements StoreAccess.S
 
     /** The administrator of a tenant can have certificates signed: by a datastore's authority, those of all its users. */
     private ProvidedAuthority ofTenant(String name) {
-        cluster.objects().list(Kind.DATA_STORE, Map.of()).stream()
-                .map(store -> new StoreObject(store).description())
-                .filter(store -> isNamed(name, StoreServer.of(store)))
-                .findFirst()
-                .ifPresent(store -> {
-                    throw isOf("DataStore", name, store.name());
-                });
-        return authority(name);
-    }
-
-    private static boolean isNamed(String secret, StoreServer server) {
-        return secret.equals(server.signer())
-                || server.administrator().filter(secret::equals).isPresent();
-    }
-
-    private static HcpException isOf(String owner, String secret, String name) {
-        return new HcpException(
-                ErrorKind.INVALID_SPEC,
-                "Secret %s belongs to %s \"%s\"".formatted(secret, owner, name),
-                "name a Secret that you have created for this purpose");
+        ClusterObject secret = secret(name);
+        requireNone(secret, SecretOwners.any(secret, SecretOwners.stores(cluster)));
+        return authority(name, entries(secret));
     }
 
     @Override
     public ProvidedAuthority authority(String name) {
-        UnaryOperator<String> entries = entries(name);
+        return authority(name, entries(name));
+    }
+
+    private ProvidedAuthority authority(String name, UnaryOperator<String> entries) {
         return ProvidedAuthority.parse(
                 "Secret " + name, entries.apply("tls.crt"), entries.apply("tls.key"), time.clock());
     }
 
     @Override
     public UnaryOperator<String> entries(String name) {
-        ClusterObject secret = cluster.objects()
-                .get(Kind.SECRET, name)
-                .orElseThrow(() -> new HcpException(
-                        ErrorKind.IO,
-                        "Secret %s is not in %s".formatted(name, cluster.name()),
-                        "create it, or name another one"));
-        requireUsers(secret);
+        ClusterObject secret = secret(name);
+        requireNone(secret, SecretOwners.controlPlane(secret));
+        return entries(secret);
+    }
+
+    private ClusterObject secret(String name) {
+        return cluster.objects().get(Kind.SECRET, name).orElseThrow(() -> missing(name));
+    }
+
+    HcpException missing(String name) {
+        return new HcpException(
+                ErrorKind.IO,
+                "Secret %s is not in %s".formatted(name, cluster.name()),
+                "create it, or name another one");
+    }
+
+    /** Returns a reader for the entries of a Secret whose owner was checked. */
+    UnaryOperator<String> entries(ClusterObject secret) {
         return entry -> secret.text("data", entry)
                 .map(encoded -> new String(Base64.getMimeDecoder().decode(encoded), charset(entry)))
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.IO,
-                        "Secret %s in %s has no %s".formatted(name, cluster.name(), entry),
+                        "Secret %s in %s has no %s".formatted(secret.name(), cluster.name(), entry),
                         "add it, or name another Secret"));
     }
 
@@ -94,9 +89,12 @@ record ProvidedSecrets(UnderCluster cluster, Time time) implements StoreAccess.S
     }
 
     /** Whoever may describe a tenant would else become the administrator of another one, by naming its authority. */
-    private static void requireUsers(ClusterObject secret) {
-        secret.label(ObjectMetadata.TENANT_LABEL).ifPresent(owner -> {
-            throw isOf("the control plane of tenant", secret.name(), owner);
-        });
+    private static void requireNone(ClusterObject secret, Optional<String> owner) {
+        if (owner.isPresent()) {
+            throw new HcpException(
+                    ErrorKind.INVALID_SPEC,
+                    "Secret %s belongs to %s".formatted(secret.name(), owner.get()),
+                    "name a Secret that you have created for this purpose");
+        }
     }
 }

@@ -62,7 +62,8 @@ record StatusConditions(ClusterObject object, long generation, Instant now) {
                 Condition.DATASTORE_MEMBERS_READY,
                 Condition.API_REACHABLE,
                 Condition.KEYS_ROTATED,
-                Condition.STORED_OBJECTS_ENCRYPTED));
+                Condition.STORED_OBJECTS_ENCRYPTED,
+                Condition.SECRETS_ISOLATED));
         if (stalled || !object.objects("spec", "addons", "manifests").isEmpty()) {
             types.add(Condition.MANIFESTS_APPLIED);
         }

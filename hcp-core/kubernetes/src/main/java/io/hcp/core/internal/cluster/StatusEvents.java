@@ -32,7 +32,8 @@ final class StatusEvents {
             Condition.DATASTORE_MEMBERS_READY,
             Condition.API_REACHABLE,
             Condition.MANIFESTS_APPLIED,
-            Condition.STORED_OBJECTS_ENCRYPTED);
+            Condition.STORED_OBJECTS_ENCRYPTED,
+            Condition.SECRETS_ISOLATED);
 
     private StatusEvents() {}
 

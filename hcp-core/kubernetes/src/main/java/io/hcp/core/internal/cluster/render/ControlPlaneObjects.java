@@ -133,6 +133,11 @@ public record ControlPlaneObjects(
                 .toList();
     }
 
+    /** {@return whether a volume of this name holds a named certificate} */
+    public static boolean isCertificateVolume(String name) {
+        return name.matches(Volumes.CERTIFICATE + "\\d+");
+    }
+
     private ObjectMeta deploymentMetadata() {
         return new ObjectMetaBuilder(frame.owned(frame.names().controlPlane(), ObjectMetadata.CONTROL_PLANE))
                 .withLabels(frame.labels(ObjectMetadata.CONTROL_PLANE, profile.deploymentLabels()))

@@ -25,7 +25,7 @@ final class Volumes {
     static final String DATA = "data";
 
     private static final String SOCKETS = "sockets";
-    private static final String CERTIFICATE = "certificate-";
+    static final String CERTIFICATE = "certificate-";
 
     /** For the owner and the group of the pod, nobody else. */
     private static final int MODE = 0440;
