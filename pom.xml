@@ -26,6 +26,7 @@
     <module>hcp-operator</module>
     <module>hcp-testbed/fake</module>
     <module>hcp-testbed</module>
+    <module>hcp-e2e</module>
     <module>examples</module>
     <module>examples/backend</module>
     <module>examples/local-only</module>

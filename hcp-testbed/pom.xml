@@ -8,7 +8,7 @@
   </parent>
 
   <artifactId>hcp-testbed</artifactId>
-  <description>An imagined machine and contract suites for tests, real components, and the proofs of what this library promises</description>
+  <description>Real clusters and components for tests with JUnit, and the contract suites for backends</description>
 
   <properties>
     <automatic.module.name>io.hcp.testbed</automatic.module.name>
@@ -94,6 +94,17 @@
 
   <build>
     <plugins>
+      <plugin>
+        <!-- The fixtures of these tests, for hcp-e2e. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>

@@ -44,7 +44,7 @@ class OperatorRightsTest extends RequestedPods {
         FakeUnderCluster operator = instances.element().cluster;
         SortedSet<String> used = new TreeSet<>(Rights.NOT_SIMULATED);
         used.addAll(
-                List.of("get backups", "create backups")); // after a major upgrade, see proof cloudnative-pg-archive
+                List.of("get backups", "create backups")); // after a major upgrade, see scenario cloudnative-pg-archive
 
         operator.requests().forEach(request -> used.addAll(Rights.needed(request)));
         operator.followed().forEach(kind -> used.addAll(Rights.needed("follow " + kind)));

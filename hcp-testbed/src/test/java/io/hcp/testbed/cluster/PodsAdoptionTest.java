@@ -278,7 +278,7 @@ class PodsAdoptionTest {
         });
     }
 
-    /** Proof {@code kamaji-writes} tries each write. */
+    /** {@link AdoptionWritesTest} tries each write. */
     @ParameterizedTest
     @CsvSource({"ADOPTION_GOES_ON, 9", "ADOPTION_GOES_BACK, 22", "HAND_BACK, 6", "CONFIRMATION, 6"})
     void process_killedAtAWrite_anotherOneGoesOn(AdoptionCrashes call, int write) {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A JVM that is killed at a write leaves what the next call finishes. {@link PodsHistoriesProof} tries all writes. */
+/** A JVM that is killed at a write leaves what the next call finishes. Scenario {@code pods-histories} tries all writes. */
 class PodsCrashTest {
     private static final int TRIALS = 5;
     private static final long SEED = Seeds.print(PodsCrashTest.class);

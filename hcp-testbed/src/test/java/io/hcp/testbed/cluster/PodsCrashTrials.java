@@ -22,7 +22,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** A JVM is killed at a write, or hears of one too late, in each sort of work. */
-final class PodsCrashTrials {
+public final class PodsCrashTrials {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final int CALLS = 3;
     private static final TenantControlPlane ACME = TenantControlPlane.builder()
@@ -39,7 +39,7 @@ final class PodsCrashTrials {
     private PodsCrashTrials() {}
 
     /** Something that is asked for, after other things. */
-    record Scenario(
+    public record Scenario(
             String name,
             List<Consumer<HostedControlPlanes>> before,
             Consumer<UnderWorld> drift,
@@ -73,7 +73,7 @@ final class PodsCrashTrials {
         return new Scenario(name, List.of(apply(ACME)), world -> {}, apply(changed));
     }
 
-    static Stream<Scenario> scenarios() {
+    public static Stream<Scenario> scenarios() {
         return Stream.of(
                 new Scenario("create", List.of(), world -> {}, apply(ACME)),
                 update("flag", ACME.withControlPlane(c -> c.scheduler(s -> s.putExtraArg("v", "4")))),
@@ -109,8 +109,8 @@ final class PodsCrashTrials {
      * @param portrait of the world afterwards
      * @param writes their numbers
      */
-    record Undisturbed(SortedMap<String, String> portrait, List<Long> writes) {
-        static Undisturbed of(Scenario scenario) {
+    public record Undisturbed(SortedMap<String, String> portrait, List<Long> writes) {
+        public static Undisturbed of(Scenario scenario) {
             UnderWorld world = scenario.prepared();
             FakeUnderCluster cluster = world.open();
             try (HostedControlPlanes hcp = InMemoryPods.on(cluster)) {
@@ -123,7 +123,7 @@ final class PodsCrashTrials {
     }
 
     /** The write is carried out, but the caller does not hear of it: it must not look like somebody else's work afterwards. */
-    static void answerLate(Scenario scenario, long write, Map<String, String> expected) {
+    public static void answerLate(Scenario scenario, long write, Map<String, String> expected) {
         String name = "%s, write %d".formatted(scenario, write);
         UnderWorld world = scenario.prepared();
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open().answerLateAt(write))) {
@@ -134,7 +134,7 @@ final class PodsCrashTrials {
         }
     }
 
-    static Stream<Scenario> answeredLate() {
+    public static Stream<Scenario> answeredLate() {
         return Stream.concat(
                 scenarios().filter(scenario -> scenario.name().matches("create|encryption|delete|bring back")),
                 Stream.of(
@@ -151,7 +151,7 @@ final class PodsCrashTrials {
     }
 
     /** The JVM is killed right after the write, which leaves what right before the next one would. */
-    static void kill(Scenario scenario, long write, Map<String, String> expected) {
+    public static void kill(Scenario scenario, long write, Map<String, String> expected) {
         String name = "%s, killed after write %d".formatted(scenario, write);
         UnderWorld world = scenario.prepared();
         FakeUnderCluster victim = world.open().crashAt(write, true);

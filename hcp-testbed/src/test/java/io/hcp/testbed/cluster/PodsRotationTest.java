@@ -302,7 +302,7 @@ class PodsRotationTest {
         pods.on(hcp -> assertThatThrownBy(() -> hcp.apply(greedy)).hasMessageContaining("SecretNotForPlugin"));
     }
 
-    /** Proof pods-histories kills it at every write. */
+    /** Scenario pods-histories kills it at every write. */
     @ParameterizedTest
     @CsvSource({"9, false", "22, true", "45, true", "100, false"})
     void start_killedAtAWrite_isFinishedOrTakenBack(long write, boolean back) {

@@ -177,7 +177,7 @@ class PodsStagedUpgradeTest extends UpgradedPods {
         world.time().advance(UnderWorld.LEASE_LASTS);
     }
 
-    /** Proof pods-histories kills it at every write. */
+    /** Scenario pods-histories kills it at every write. */
     @ParameterizedTest
     @CsvSource({"9, false", "20, true", "40, false", "55, false", "56, false"})
     void start_killedAtAWrite_isFinishedOrTakenBack(long write, boolean fails) {

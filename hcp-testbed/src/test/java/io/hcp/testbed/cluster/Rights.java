@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /** Rights in the form {@code verb resource}. */
 public final class Rights {
-    /** What the operator sends that the simulated cluster has no requests for. Proof {@code operator-guide} finds each in the audit log. */
+    /** What the operator sends that the simulated cluster has no requests for. Scenario {@code operator-guide} finds each in the audit log. */
     public static final Set<String> NOT_SIMULATED = Set.of(
             "get customresourcedefinitions",
             "list namespaces",

@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** A tenant with two replicas, encryption, a node and a Secret, whose keys are rotated. */
-final class RotatedPods {
+public final class RotatedPods {
     static final Duration LIMIT = Duration.ofHours(1);
     static final Rotation AT_ONCE = Rotation.builder().overlap(Duration.ZERO).build();
     static final String SECRET = "/api/v1/namespaces/default/secrets/password";
@@ -32,7 +32,7 @@ final class RotatedPods {
     final UnderWorld world = new UnderWorld();
     final RunningKeys keys;
 
-    RotatedPods() {
+    public RotatedPods() {
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
             hcp.apply(ACME).awaitReady(LIMIT);
         }

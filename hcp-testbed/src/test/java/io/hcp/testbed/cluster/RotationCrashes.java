@@ -10,11 +10,11 @@ import io.hcp.testbed.fake.UnderWorld;
 import java.util.Optional;
 
 /** A JVM is killed at a write of a rotation. */
-final class RotationCrashes {
+public final class RotationCrashes {
     private RotationCrashes() {}
 
     /** Has another JVM finish it, or take it back if that is still possible. Returns the stage; empty if there were fewer writes. */
-    static Optional<RotationStage> kill(RotatedPods pods, long write, boolean back) {
+    public static Optional<RotationStage> kill(RotatedPods pods, long write, boolean back) {
         FakeUnderCluster victim = pods.world.open().crashAt(write, true);
         try {
             pods.on(

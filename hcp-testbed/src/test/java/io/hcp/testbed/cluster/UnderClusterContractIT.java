@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 /** A real API server, of a control plane without nodes, passes the suite of the imagined one. */
-class UnderClusterContractIT extends UnderClusterContract {
+public class UnderClusterContractIT extends UnderClusterContract {
     private static UnderApi under;
     private static KubernetesClient client;
     private static TroubledApi way;

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 
 /** A tenant with three replicas that is upgraded in stages. */
-class UpgradedPods implements AutoCloseable {
+public class UpgradedPods implements AutoCloseable {
     static final Duration LIMIT = Duration.ofHours(2);
     static final Upgrade LATEST = Upgrade.to("1.37.2");
     static final TenantControlPlane ACME = TenantControlPlane.builder()
@@ -57,7 +57,7 @@ class UpgradedPods implements AutoCloseable {
     }
 
     /** Returns the JVM that was to be killed. It survives if there were fewer writes, or if that one was refused. */
-    FakeUnderCluster kill(long write, boolean fails) {
+    public FakeUnderCluster kill(long write, boolean fails) {
         hcp.apply(ACME.withKubernetesVersion("1.36.3")).awaitReady(LIMIT);
         world.breakPods(pod -> fails && runs(pod, ":v1.37.2"));
         FakeUnderCluster victim = world.open().crashAt(write, true);

@@ -33,15 +33,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cancelled at any moment, an operation leaves a tenant that says what is left to do, and that can be gone on with. */
-class CancelTest {
-    /** {@link HistoriesProof} tries every call. */
+public class CancelTest {
+    /** Scenario {@code engine-histories} tries every call. */
     private static final int STRIDE = 5;
 
     private static final TenantControlPlane KEPT =
             ACME.withLifecycle(lifecycle -> lifecycle.deletionPolicy(DeletionPolicy.RETAIN));
 
     /** What is cancelled. */
-    enum Work {
+    public enum Work {
         CREATE,
         UPDATE,
         DELETE,
@@ -91,7 +91,7 @@ class CancelTest {
         cancelAtCalls(work, STRIDE);
     }
 
-    static void cancelAtCalls(Work work, int stride) {
+    public static void cancelAtCalls(Work work, int stride) {
         Uncancelled whole = uncancelled(work);
         long calls = whole.calls();
         long inTime = 0;
@@ -115,7 +115,7 @@ class CancelTest {
         cancelInPauses(work, STRIDE);
     }
 
-    static void cancelInPauses(Work work, int stride) {
+    public static void cancelInPauses(Work work, int stride) {
         Uncancelled whole = uncancelled(work);
         long calls = whole.calls();
         long inTime = 0;

@@ -19,12 +19,12 @@ import java.util.List;
  * @param after true if the write still takes effect
  * @param view how many writes ago the next JVM sees the world
  */
-record CrashTrial(Scenario scenario, String expected, long write, boolean after, int view) {
+public record CrashTrial(Scenario scenario, String expected, long write, boolean after, int view) {
     static final int CALLS = 5;
     private static final int OLD_VIEW = 3;
 
     /** Lists all trials of a scenario: each of its writes, before and after it, and with an old view. */
-    static List<CrashTrial> of(Scenario scenario) {
+    public static List<CrashTrial> of(Scenario scenario) {
         FakeWorld undisturbed = scenario.prepared();
         long writes;
         try (Jvm jvm = Jvm.on(undisturbed)) {
@@ -59,7 +59,7 @@ record CrashTrial(Scenario scenario, String expected, long write, boolean after,
                 .formatted(scenario.name(), after ? "after" : "before", write, view);
     }
 
-    void run() {
+    public void run() {
         try {
             FakeWorld world = scenario.prepared();
             TenantState before = state(world);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A JVM is killed at some writes of each sort of work; another one continues. {@link HistoriesProof} tries all writes. */
+/** A JVM is killed at some writes of each sort of work; another one continues. Scenario {@code engine-histories} tries all writes. */
 class CrashTrialsTest {
     private static final int TRIALS = 5;
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param call goes wrong
  * @param fault how
  */
-record FaultTrial(Scenario scenario, Undisturbed undisturbed, Call call, Fault fault) {
+public record FaultTrial(Scenario scenario, Undisturbed undisturbed, Call call, Fault fault) {
     private static final int ASKED = 3;
 
     /** How many times as many calls a fault may cause: a plan is made anew, or a step is repeated. */
@@ -48,12 +48,12 @@ record FaultTrial(Scenario scenario, Undisturbed undisturbed, Call call, Fault f
      */
     record Undisturbed(String portrait, long calls) {}
 
-    static Stream<Scenario> scenarios() {
+    public static Stream<Scenario> scenarios() {
         return Scenario.all().filter(scenario -> SCENARIOS.contains(scenario.name()));
     }
 
     /** Lists all trials of a scenario: each call, with each fault that it can have. */
-    static List<FaultTrial> of(Scenario scenario) {
+    public static List<FaultTrial> of(Scenario scenario) {
         List<Call> calls = Collections.synchronizedList(new ArrayList<>());
         FakeWorld world = scenario.prepared();
         FakeMachine machine = world.machine().faults(call -> {
@@ -97,7 +97,7 @@ record FaultTrial(Scenario scenario, Undisturbed undisturbed, Call call, Fault f
         return "%s, %s at %s".formatted(scenario.name(), fault, call);
     }
 
-    void run() {
+    public void run() {
         try {
             FakeWorld world = scenario.prepared();
             TenantState before = CrashTrial.state(world);

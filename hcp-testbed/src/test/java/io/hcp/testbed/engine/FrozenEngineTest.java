@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A JVM that slept through the end of its lease changes nothing afterwards, whatever write it was about to make. */
-class FrozenEngineTest {
+public class FrozenEngineTest {
     private static final int TRIALS = 4;
     private static final long SEED = Seeds.print(FrozenEngineTest.class);
 
@@ -149,7 +149,7 @@ class FrozenEngineTest {
     }
 
     /** Each build tries some of them. */
-    static void freezeAtAllWrites() throws Exception {
+    public static void freezeAtAllWrites() throws Exception {
         FrozenEngineTest test = new FrozenEngineTest();
         try {
             for (Work work : Work.values()) {

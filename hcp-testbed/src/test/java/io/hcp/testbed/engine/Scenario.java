@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param drift what happened then
  * @param ask what is asked for
  */
-record Scenario(String name, List<RequestedChange> before, Consumer<FakeWorld> drift, RequestedChange ask) {
+public record Scenario(String name, List<RequestedChange> before, Consumer<FakeWorld> drift, RequestedChange ask) {
     static final String TENANT = "acme";
     static final int HISTORY = 12;
 
@@ -49,7 +49,7 @@ record Scenario(String name, List<RequestedChange> before, Consumer<FakeWorld> d
                     .signer("etcd-tenants"))
             .build();
 
-    static Stream<Scenario> all() {
+    public static Stream<Scenario> all() {
         return Stream.of(updates(), deletions(), returns(), sharing()).flatMap(List::stream);
     }
 

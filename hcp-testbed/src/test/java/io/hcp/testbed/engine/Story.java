@@ -27,7 +27,7 @@ import java.util.Random;
 import java.util.Set;
 
 /** A random sequence of what becomes of two tenants, each compared with its model after every call. */
-final class Story {
+public final class Story {
     private static final List<String> TENANTS = List.of("acme", "globe");
     private static final int LENGTH = 8;
     private static final int OLDEST_VIEW = 8;
@@ -63,7 +63,7 @@ final class Story {
     }
 
     /** Tells stories in which JVMs are killed, and some see the world as it was; returns how many were killed. */
-    static int tellWithCrashes(long seed, int stories) {
+    public static int tellWithCrashes(long seed, int stories) {
         int crashes = 0;
         for (int number = 0; number < stories; number++) {
             crashes += tell(seed, number, new Trouble(true, 0));
@@ -72,7 +72,7 @@ final class Story {
     }
 
     /** Tells stories in which calls of gateways go wrong, from one in twenty to one in five. */
-    static void tellWithFaults(long seed, int stories) {
+    public static void tellWithFaults(long seed, int stories) {
         for (int number = 0; number < stories; number++) {
             int unused = tell(seed, number, new Trouble(false, 0.05 + 0.15 * number / stories));
         }

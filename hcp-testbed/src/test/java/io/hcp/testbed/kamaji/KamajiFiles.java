@@ -24,7 +24,7 @@ public final class KamajiFiles {
         return directory().resolve("kamaji-files");
     }
 
-    /** {@return why a proof that needs them cannot run; empty if they are there} */
+    /** {@return why a test that needs them cannot run; empty if they are there} */
     public static Optional<String> missing() {
         return Stream.of(tenant(), samples())
                 .filter(directory -> !Files.isDirectory(directory))

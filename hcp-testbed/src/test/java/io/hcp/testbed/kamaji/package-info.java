@@ -1,4 +1,4 @@
-/** Proofs with real files and a recorded tenant of Kamaji. */
+/** Tests with real files of Kamaji. */
 @NullMarked
 package io.hcp.testbed.kamaji;
 

@@ -22,7 +22,7 @@ public final class KubernetesWatch {
     }
 
     /** What a watch from a revision is answered within a few seconds: events, or why there are none. */
-    static String answer(Kubectl kubectl, long revision) {
+    public static String answer(Kubectl kubectl, long revision) {
         return kubectl.run("get", "--raw", CONFIG_MAPS + "watch=1&timeoutSeconds=3&resourceVersion=" + revision)
                 .output();
     }

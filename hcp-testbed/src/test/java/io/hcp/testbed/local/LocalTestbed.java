@@ -32,11 +32,11 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** A data directory of its own, in which nothing may be left running at the end. */
-final class LocalTestbed implements AfterAllCallback {
+public final class LocalTestbed implements AfterAllCallback {
     /** Long enough for programs to be built first. */
-    static final Duration LIMIT = Duration.ofMinutes(40);
+    public static final Duration LIMIT = Duration.ofMinutes(40);
 
-    static final Duration SOON = Duration.ofMinutes(2);
+    public static final Duration SOON = Duration.ofMinutes(2);
 
     private final Path directory = temporaryDirectory();
 
@@ -48,16 +48,16 @@ final class LocalTestbed implements AfterAllCallback {
         }
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
-    Path tenant(String name) {
+    public Path tenant(String name) {
         return directory.resolve("tenants").resolve(name);
     }
 
     /** A tenant's own etcd, as its API server reaches it. */
-    EtcdAddress etcd(String name) {
+    public EtcdAddress etcd(String name) {
         try {
             Path pki = tenant(name).resolve("pki");
             int port = TenantYaml.read(Files.readString(tenant(name).resolve("tenant.yaml")))
@@ -75,15 +75,15 @@ final class LocalTestbed implements AfterAllCallback {
         }
     }
 
-    HostedControlPlanes open() {
+    public HostedControlPlanes open() {
         return open(options -> {});
     }
 
-    HostedControlPlanes open(Consumer<LocalOptions> options) {
+    public HostedControlPlanes open(Consumer<LocalOptions> options) {
         return HostedControlPlanes.local(o -> options.accept(o.dataDirectory(directory)));
     }
 
-    static TenantControlPlane describe(String name) {
+    public static TenantControlPlane describe(String name) {
         return TenantControlPlane.builder()
                 .name(name)
                 .kubernetesVersion(Programs.KUBERNETES_VERSION)
@@ -91,7 +91,7 @@ final class LocalTestbed implements AfterAllCallback {
     }
 
     /** The processes of a directory's tenants, as {@code PID COMPONENT}, found without the library's help. */
-    static List<String> processes(Path directory) {
+    public static List<String> processes(Path directory) {
         try (Stream<Path> all = Files.list(Path.of("/proc"))) {
             List<String> found = new ArrayList<>();
             all.filter(process -> process.getFileName().toString().matches("\\d+"))
@@ -119,14 +119,14 @@ final class LocalTestbed implements AfterAllCallback {
         }
     }
 
-    List<String> components(String tenant) {
+    public List<String> components(String tenant) {
         return processes(tenant(tenant)).stream()
                 .map(process -> process.substring(process.indexOf(' ') + 1))
                 .sorted()
                 .toList();
     }
 
-    static long pid(Path directory, String component) {
+    public static long pid(Path directory, String component) {
         return processes(directory).stream()
                 .filter(process -> process.endsWith(" " + component))
                 .mapToLong(process -> Long.parseLong(process.substring(0, process.indexOf(' '))))
@@ -134,12 +134,12 @@ final class LocalTestbed implements AfterAllCallback {
                 .orElseThrow();
     }
 
-    static void kill(long pid) {
+    public static void kill(long pid) {
         CommandLine.run(SOON, Map.of(), List.of("kill", "-KILL", Long.toString(pid)))
                 .orThrow();
     }
 
-    String fingerprint(String tenant) {
+    public String fingerprint(String tenant) {
         try {
             byte[] ca = Files.readAllBytes(tenant(tenant).resolve("pki/ca.crt"));
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(ca));

@@ -51,11 +51,11 @@ public final class RealStore implements AutoCloseable {
         void write(String secret, String entry, String text);
     }
 
-    RealStore(Path dataDirectory) {
+    public RealStore(Path dataDirectory) {
         this(1, dataDirectory);
     }
 
-    RealStore(int members, Path dataDirectory) {
+    public RealStore(int members, Path dataDirectory) {
         this(members, LOCALHOST, (secret, entry, text) -> write(dataDirectory, secret, entry, text));
     }
 
@@ -129,12 +129,12 @@ public final class RealStore implements AutoCloseable {
     }
 
     /** Ends all members, whose data are lost, too. */
-    void lose() {
+    public void lose() {
         members.forEach(EtcdProcess::lose);
     }
 
     /** Brings it back by a snapshot, where it was: makes the members' data below a directory, and moves it to where they run. */
-    void restore(DataStoreFile snapshot, Path directory) throws IOException {
+    public void restore(DataStoreFile snapshot, Path directory) throws IOException {
         snapshot.restore(
                 members.stream().collect(Collectors.toMap(EtcdProcess::name, EtcdProcess::peer)),
                 directory,
@@ -147,7 +147,7 @@ public final class RealStore implements AutoCloseable {
         EtcdProcess.startAll(members, flags);
     }
 
-    URI endpoint() {
+    public URI endpoint() {
         return members.get(0).endpoint();
     }
 
@@ -157,12 +157,12 @@ public final class RealStore implements AutoCloseable {
     }
 
     /** Connects as a tenant. */
-    EtcdClient as(String tenantId) {
+    public EtcdClient as(String tenantId) {
         return subject().as(tenantId);
     }
 
     /** How many requests its first member has answered that are not about keys, as it counts them itself: API servers make none. */
-    long administrativeRequests() {
+    public long administrativeRequests() {
         try {
             return members.get(0)
                     .metrics()
@@ -176,7 +176,7 @@ public final class RealStore implements AutoCloseable {
         }
     }
 
-    Load load() {
+    public Load load() {
         return MachineLoad.ofProcess(members.get(0).pid(), Clock.systemUTC()).orElseThrow();
     }
 

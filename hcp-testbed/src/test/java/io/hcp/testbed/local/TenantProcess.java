@@ -3,7 +3,7 @@ package io.hcp.testbed.local;
 import io.hcp.api.progress.HcpListener;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.LocalOptions;
-import io.hcp.testbed.proof.Jvm;
+import io.hcp.testbed.Jvm;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * A JVM of its own that creates or deletes a tenant, and kills itself with SIGKILL at a point named as {@code started
  * STEP}, {@code finished STEP} or {@code MILLIS after STEP}, where the step has begun that many milliseconds ago.
  */
-final class TenantProcess {
+public final class TenantProcess {
     private TenantProcess() {}
 
     /** Arguments: {@code create|delete|ephemeral|hold}, data directory, tenant, point. */
@@ -60,7 +60,7 @@ final class TenantProcess {
         }
     }
 
-    static Process start(Map<String, String> environment, String... arguments) {
+    public static Process start(Map<String, String> environment, String... arguments) {
         return Jvm.start(TenantProcess.class, environment, arguments);
     }
 }

@@ -34,7 +34,7 @@ public final class EarlierLibrary {
     }
 
     /** {@return the short hash and the subject of a commit} */
-    static String subject(String commit) {
+    public static String subject(String commit) {
         return run(TOP, "git", "log", "-1", "--format=%h \"%s\"", commit).strip();
     }
 

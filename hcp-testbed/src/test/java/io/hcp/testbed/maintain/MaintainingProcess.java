@@ -12,7 +12,7 @@ import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.time.Time;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
-import io.hcp.testbed.proof.Jvm;
+import io.hcp.testbed.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
  * reconcile tenants besides, one after the other; it says {@code done} afterwards.
  * {@code heap} has it tell the bytes that are in use.
  */
-final class MaintainingProcess {
+public final class MaintainingProcess {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     private MaintainingProcess() {}
@@ -53,7 +53,7 @@ final class MaintainingProcess {
      * The library on a real API server, and on stand-ins for pods. This class also runs with the classes of earlier versions, and so uses only
      * what these have.
      */
-    static HostedControlPlanes library(KubernetesClient client, KubernetesClient beside, String namespace) {
+    public static HostedControlPlanes library(KubernetesClient client, KubernetesClient beside, String namespace) {
         Connectors connectors =
                 new Connectors(Optional.of(new GrpcEtcdConnector()), Optional.of(new JdbcPostgresqlConnector()));
         return HostedControlPlanes.on(new ClusterBackend(

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param client of that one
  * @param namespace where they are
  */
-record Plain(KubernetesClient client, String namespace) {
+public record Plain(KubernetesClient client, String namespace) {
     private static final String VERSION = "hcp.io/v1alpha1";
     private static final String KIND = "TenantControlPlane";
 
@@ -43,7 +43,7 @@ record Plain(KubernetesClient client, String namespace) {
                 .build();
     }
 
-    void createNamespace() {
+    public void createNamespace() {
         client.resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(namespace)
@@ -53,22 +53,22 @@ record Plain(KubernetesClient client, String namespace) {
     }
 
     /** Describes a tenant that has {@code --v} of its API server at a level. */
-    void write(String name, int level) {
+    public void write(String name, int level) {
         write(name, level, 1);
     }
 
     /** Describes a tenant whose etcd has so many members, besides. */
-    void write(String name, int level, int members) {
+    public void write(String name, int level, int members) {
         write(name, level, Map.of("etcd", Map.of("members", members)));
     }
 
     /** Describes a tenant that shares a datastore. */
-    void writeSharing(String name, String dataStore) {
+    public void writeSharing(String name, String dataStore) {
         write(name, 1, Map.of("name", dataStore));
     }
 
     /** Describes a datastore that tenants can share. */
-    void write(DataStore store) {
+    public void write(DataStore store) {
         GenericKubernetesResource description =
                 Serialization.unmarshal(Manifests.toYaml(store), GenericKubernetesResource.class);
         description.getMetadata().setNamespace(namespace);
@@ -95,7 +95,7 @@ record Plain(KubernetesClient client, String namespace) {
         client.resource(description).forceConflicts().serverSideApply();
     }
 
-    void delete(String name) {
+    public void delete(String name) {
         client.genericKubernetesResources(VERSION, KIND)
                 .inNamespace(namespace)
                 .withName(name)
@@ -103,7 +103,7 @@ record Plain(KubernetesClient client, String namespace) {
     }
 
     /** Whether a tenant is told to be what its description says. */
-    String tenantId(String name) {
+    public String tenantId(String name) {
         return String.valueOf(client.genericKubernetesResources(VERSION, KIND)
                 .inNamespace(namespace)
                 .withName(name)
@@ -111,7 +111,7 @@ record Plain(KubernetesClient client, String namespace) {
                 .<Object>get("spec", "tenantId"));
     }
 
-    boolean isReady(String name) {
+    public boolean isReady(String name) {
         return Optional.ofNullable(client.genericKubernetesResources(VERSION, KIND)
                         .inNamespace(namespace)
                         .withName(name)
@@ -127,7 +127,7 @@ record Plain(KubernetesClient client, String namespace) {
     }
 
     /** All that the library has made, Leases and all that controllers make not among it. */
-    List<HasMetadata> objects() {
+    public List<HasMetadata> objects() {
         return Stream.of(
                         client.secrets()
                                 .inNamespace(namespace)
@@ -172,7 +172,7 @@ record Plain(KubernetesClient client, String namespace) {
     }
 
     /** All pods by their names, with what tells them from others that had these names. */
-    SortedMap<String, String> pods() {
+    public SortedMap<String, String> pods() {
         SortedMap<String, String> pods = new TreeMap<>();
         client.pods()
                 .inNamespace(namespace)
@@ -184,7 +184,7 @@ record Plain(KubernetesClient client, String namespace) {
     }
 
     /** The versions of all objects. */
-    SortedMap<String, String> versions() {
+    public SortedMap<String, String> versions() {
         SortedMap<String, String> versions = new TreeMap<>();
         objects()
                 .forEach(object -> versions.put(

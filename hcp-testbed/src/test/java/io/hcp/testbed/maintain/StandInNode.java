@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * Says what three nodes say, and runs nothing: they are there, their pods are ready, and pods that are to go are gone. Volumes are
  * there for who claims them. All else about pods is done by the real controllers and the real scheduler.
  */
-final class StandInNode implements AutoCloseable {
+public final class StandInNode implements AutoCloseable {
     /** As many as an etcd has members, each of which needs a node of its own. */
     private static final List<String> NAMES = List.of("stand-in-0", "stand-in-1", "stand-in-2");
 
@@ -47,7 +47,7 @@ final class StandInNode implements AutoCloseable {
     private final List<SharedIndexInformer<?>> informers;
     private final Set<String> missingImages = ConcurrentHashMap.newKeySet();
 
-    StandInNode(KubernetesClient client, String namespace) {
+    public StandInNode(KubernetesClient client, String namespace) {
         this.client = client;
         this.namespace = namespace;
         NAMES.forEach(this::register);

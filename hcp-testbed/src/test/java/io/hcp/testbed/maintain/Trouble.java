@@ -3,7 +3,7 @@ package io.hcp.testbed.maintain;
 import java.util.Locale;
 
 /** What can be wrong on the way to an API server, one class of it at a time. */
-enum Trouble {
+public enum Trouble {
     NONE,
 
     /** Requests are refused with 429, and are not carried out. */

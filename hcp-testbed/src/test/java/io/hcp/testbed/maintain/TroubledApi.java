@@ -55,7 +55,7 @@ public final class TroubledApi implements AutoCloseable {
      * @param met what went wrong with it
      * @param code what was answered; 0 for nothing
      */
-    record Asked(String what, Trouble met, int code) {}
+    public record Asked(String what, Trouble met, int code) {}
 
     /**
      * Opens a way without trouble.
@@ -85,7 +85,7 @@ public final class TroubledApi implements AutoCloseable {
     }
 
     /** Lets a share of requests meet a trouble from now on. */
-    void begin(Trouble next, double part) {
+    public void begin(Trouble next, double part) {
         share = part;
         trouble = next;
     }
@@ -100,7 +100,7 @@ public final class TroubledApi implements AutoCloseable {
     }
 
     /** What was asked since this was made or cleared. */
-    List<Asked> asked() {
+    public List<Asked> asked() {
         return List.copyOf(asked);
     }
 

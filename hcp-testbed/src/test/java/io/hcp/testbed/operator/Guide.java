@@ -14,19 +14,19 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Runs the commands of a page of the documentation, section by section. */
-final class Guide {
+public final class Guide {
     private static final Pattern COMMANDS =
             Pattern.compile("(?s)\n#+ ([^\n]*)\n(?:[^\n#][^\n]*\n|\n)*?```sh\n(.*?)```");
 
     private final Terminal terminal;
     private final Map<String, String> left;
 
-    Guide(String page, Terminal terminal) {
+    public Guide(String page, Terminal terminal) {
         this.terminal = terminal;
         this.left = sections(page);
     }
 
-    static String commands(String page, String heading) {
+    public static String commands(String page, String heading) {
         return Objects.requireNonNull(sections(page).get(heading), heading);
     }
 
@@ -44,7 +44,7 @@ final class Guide {
 
     /** Runs the next section, which has to have this heading. */
     @CanIgnoreReturnValue
-    String run(String heading) {
+    public String run(String heading) {
         assertThat(left.keySet()).first().isEqualTo(heading);
         long begun = System.nanoTime();
         CommandLine.Result result = terminal.attempt(Objects.requireNonNull(left.remove(heading)));
@@ -62,7 +62,7 @@ final class Guide {
         return result.orThrow();
     }
 
-    void assertFinished() {
+    public void assertFinished() {
         assertThat(left).isEmpty();
     }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hcp.core.internal.tenant.BoundedExchange;
-import io.hcp.testbed.proof.Jvm;
+import io.hcp.testbed.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,14 +13,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /** The operator as a process of this machine, with the JVM options of its image and the rights of its ServiceAccount. */
-final class OperatorProcess implements AutoCloseable {
+public final class OperatorProcess implements AutoCloseable {
     private static final Pattern PORT = Pattern.compile("metrics are at port (\\d+)");
 
     private final Path log;
     private final Process process;
 
     /** Installs the plain manifests. The cluster has no nodes for their Deployment. */
-    static void install(Terminal terminal) {
+    public static void install(Terminal terminal) {
         terminal.run(Guide.commands("operator.md", "Without Helm") + """
                 kubectl wait crd --all --for=condition=Established
                 cp kubeconfig operator.kubeconfig
@@ -30,7 +30,7 @@ final class OperatorProcess implements AutoCloseable {
                 """);
     }
 
-    OperatorProcess(Terminal terminal, String name) throws IOException {
+    public OperatorProcess(Terminal terminal, String name) throws IOException {
         log = terminal.file(name + ".log");
         String launcher = Files.readString(Terminal.TOP.resolve("hcp-operator/src/main/jib/usr/local/bin/hcp-operator"))
                 .replace("exec java", "exec \"$JAVA\" -XX:MaxRAM=1g") // the chart's memory limit
@@ -60,19 +60,19 @@ final class OperatorProcess implements AutoCloseable {
         return Files.readString(log);
     }
 
-    void awaitLog(String text) {
+    public void awaitLog(String text) {
         await().atMost(Duration.ofMinutes(3))
                 .untilAsserted(() -> assertThat(log()).contains(text));
     }
 
-    String metrics() throws IOException {
+    public String metrics() throws IOException {
         int port = Integer.parseInt(
                 PORT.matcher(log()).results().findFirst().orElseThrow().group(1));
         return BoundedExchange.readLocally(port, "/metrics", Duration.ofMinutes(1));
     }
 
     /** The most memory that it has had resident. */
-    long peakMebibytes() throws IOException {
+    public long peakMebibytes() throws IOException {
         return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
                 .filter(line -> line.startsWith("VmHWM"))
                 .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1024)
@@ -83,7 +83,7 @@ final class OperatorProcess implements AutoCloseable {
         return process.onExit().join().exitValue();
     }
 
-    void kill() {
+    public void kill() {
         process.destroyForcibly().onExit().join();
     }
 

@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Map;
 
 /** The shell of an administrator who has {@code kubectl}, {@code helm} and the operator's files. */
-final class Terminal {
-    static final Path TOP =
+public final class Terminal {
+    public static final Path TOP =
             Path.of(System.getProperty("hcp.top", "..")).toAbsolutePath().normalize();
-    static final String IMAGE = "registry.example.com/hcp-operator:0.1.0";
+    public static final String IMAGE = "registry.example.com/hcp-operator:0.1.0";
 
     private static final Duration LIMIT = Duration.ofMinutes(16);
 
     private final Path directory;
     private final Map<String, String> environment = new HashMap<>();
 
-    Terminal(Path directory, String kubeconfig) throws IOException {
+    public Terminal(Path directory, String kubeconfig) throws IOException {
         this.directory = directory;
         Path bin = Files.createDirectory(directory.resolve("bin"));
 
@@ -38,7 +38,7 @@ final class Terminal {
         run("mkdir hcp-operator; cp -r \"$SOURCE\"/{chart,manifests} hcp-operator");
     }
 
-    Terminal withHelm() {
+    public Terminal withHelm() {
         CondaForge.provide("kubernetes-helm", "4")
                 .ifPresent(bin -> export("PATH", bin + ":" + environment.get("PATH")));
         Prerequisite.needs(
@@ -46,26 +46,26 @@ final class Terminal {
         return this;
     }
 
-    void export(String name, String value) {
+    public void export(String name, String value) {
         environment.put(name, value);
     }
 
-    Path file(String name) {
+    public Path file(String name) {
         return directory.resolve(name);
     }
 
-    CommandLine.Result attempt(String script) {
+    public CommandLine.Result attempt(String script) {
         return CommandLine.run(
                 LIMIT, environment, List.of("env", "--chdir=" + directory, "bash", "-euo", "pipefail", "-c", script));
     }
 
     @CanIgnoreReturnValue
-    String run(String script) {
+    public String run(String script) {
         return attempt(script).orThrow();
     }
 
     /** Creates a namespace with the operator's RoleBinding and label. */
-    void manage(String namespace) {
+    public void manage(String namespace) {
         run(Guide.commands("install.md", "Give it a namespace").replaceAll("(?<= )tenants\\b", namespace));
     }
 }

@@ -29,14 +29,14 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** A real kine as a tenant has it, and the calls that an API server makes. */
-final class KineProcess implements AutoCloseable {
+public final class KineProcess implements AutoCloseable {
     private static final int LIMIT_SECONDS = 30;
 
     private final Process process;
     private final ManagedChannel channel;
 
     /** Starts it for a tenant that was admitted. */
-    KineProcess(PostgresServer server, String tenantId, Path directory) throws IOException {
+    public KineProcess(PostgresServer server, String tenantId, Path directory) throws IOException {
         PostgresqlAddress address = server.as(tenantId);
         int port = EtcdProcess.freePort();
         process = new ProcessBuilder(
@@ -60,7 +60,7 @@ final class KineProcess implements AutoCloseable {
     }
 
     /** Everything that begins with a text. */
-    RangeResponse list(String prefix) {
+    public RangeResponse list(String prefix) {
         return ClientCalls.blockingUnaryCall(
                 channel,
                 KVGrpc.getRangeMethod(),
@@ -77,7 +77,7 @@ final class KineProcess implements AutoCloseable {
     }
 
     /** Writes a value unless somebody else did since a revision; 0 is for keys that are not there. */
-    TxnResponse write(String key, String value, long revision) {
+    public TxnResponse write(String key, String value, long revision) {
         ByteString name = ByteString.copyFromUtf8(key);
         TxnRequest.Builder request = TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()

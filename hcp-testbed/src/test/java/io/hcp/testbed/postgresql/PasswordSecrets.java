@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.UUID;
 
 /** The secrets of a datastore whose roles log in by passwords. */
-record PasswordSecrets(PostgresServer.Secrets secrets) {
+public record PasswordSecrets(PostgresServer.Secrets secrets) {
     static final String ADMINISTRATOR = "hcp_manager";
-    static final String PASSWORD = "database-password";
+    public static final String PASSWORD = "database-password";
     static final String SERVER_CA = "database-ca";
 
     /** Accepts certificates, too, so that tenants can change over. The role of a certificate is named as its database. */
-    static final List<String> LOGINS = List.of(
+    public static final List<String> LOGINS = List.of(
             "hostssl all " + PostgresServer.ADMINISTRATOR + " all cert",
             "hostssl sameuser all all cert",
             "hostssl all all all scram-sha-256");
 
     private static final String SIGNER = "database-signer";
 
-    static DataStore describe(String server) {
+    public static DataStore describe(String server) {
         return DataStore.builder()
                 .name(PostgresServer.NAME)
                 .postgresql(p -> p.server(server)
@@ -35,7 +35,7 @@ record PasswordSecrets(PostgresServer.Secrets secrets) {
     }
 
     /** Writes a new signer and a new password of the administrator, and returns that. */
-    String rotate() {
+    public String rotate() {
         Credential signer = CertificateAuthority.create("tenants", Duration.ofDays(1), Clock.systemUTC())
                 .credential();
         secrets.write(SIGNER, "tls.crt", signer.certificatePem());

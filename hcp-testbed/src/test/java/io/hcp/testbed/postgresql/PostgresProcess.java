@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A real PostgreSQL server on a port of this machine, as it comes; its superuser needs no password. */
-final class PostgresProcess implements AutoCloseable {
+public final class PostgresProcess implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String SUPERUSER = "postgres";
 
@@ -83,7 +83,7 @@ final class PostgresProcess implements AutoCloseable {
     }
 
     /** Copies the server as it is now, for {@link #failOver}. */
-    void copy() {
+    public void copy() {
         run(
                 "pg_basebackup",
                 "--pgdata=" + standbyData(),
@@ -95,12 +95,12 @@ final class PostgresProcess implements AutoCloseable {
     }
 
     /** Starts the copy as a standby. */
-    void startStandby() throws IOException {
+    public void startStandby() throws IOException {
         standbys.add(start(standbyData(), EtcdProcess.freePort()));
     }
 
     /** Ends the server at once, and promotes the copy at its address. */
-    void failOver() throws IOException {
+    public void failOver() throws IOException {
         close();
         data = standbyData();
         process = start(data, port);

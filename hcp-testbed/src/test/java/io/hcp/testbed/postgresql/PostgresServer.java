@@ -33,7 +33,7 @@ public final class PostgresServer implements AutoCloseable {
     /** The name of its description. */
     public static final String NAME = "databases";
 
-    static final String ADMINISTRATOR = "hcp_administrator";
+    public static final String ADMINISTRATOR = "hcp_administrator";
     private static final Duration LIFE = Duration.ofHours(2);
 
     private final CertificateAuthority authority =
@@ -57,7 +57,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Starts one major version. */
-    PostgresServer(String host, int major) {
+    public PostgresServer(String host, int major) {
         this(host, PostgresPrograms.provide(major));
     }
 
@@ -116,7 +116,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    PostgresProcess process() {
+    public PostgresProcess process() {
         return server;
     }
 
@@ -125,7 +125,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Lets roles in by passwords, too, writes the secrets for that, and says how tenants find it then. */
-    DataStore describePasswords(Secrets secrets) throws IOException, SQLException {
+    public DataStore describePasswords(Secrets secrets) throws IOException, SQLException {
         run(
                 "CREATE ROLE " + PasswordSecrets.ADMINISTRATOR + " LOGIN IN ROLE " + ADMINISTRATOR,
                 "ALTER ROLE " + PasswordSecrets.ADMINISTRATOR + " SET role = " + ADMINISTRATOR);
@@ -136,13 +136,13 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Replaces the administrator's password and the signer. */
-    void rotate(Secrets secrets) throws SQLException {
+    public void rotate(Secrets secrets) throws SQLException {
         run("ALTER ROLE " + PasswordSecrets.ADMINISTRATOR + " PASSWORD '" + new PasswordSecrets(secrets).rotate()
                 + "'");
     }
 
     /** Runs SQL as the superuser. */
-    void run(String... statements) throws SQLException {
+    public void run(String... statements) throws SQLException {
         try (Connection connection = server.connect();
                 Statement statement = connection.createStatement()) {
             for (String sql : statements) {
@@ -232,7 +232,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** The major version of it, as it says itself. */
-    int version() throws SQLException {
+    public int version() throws SQLException {
         try (Connection connection = server.connect();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SHOW server_version_num")) {
@@ -252,7 +252,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Connects as a role, without the library's help. */
-    Connection open(String role, String database) throws SQLException {
+    public Connection open(String role, String database) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:postgresql://" + address() + "/" + database, RoleTls.login(role, address(), authority));
     }
@@ -262,7 +262,7 @@ public final class PostgresServer implements AutoCloseable {
                 "jdbc:postgresql://" + address() + "/" + role + "?sslmode=disable", role, "");
     }
 
-    PostgresqlClient administrator() {
+    public PostgresqlClient administrator() {
         return new JdbcPostgresqlConnector().connect(as(ADMINISTRATOR));
     }
 

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param seed decides the order of threads and the latency of requests
  */
-record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) {
+public record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) {
     private static final int STEPS = 12;
     private static final List<Integer> PAUSES = List.of(0, 0, 300, 1_000, 3_000, 8_000, 20_000, 60_000);
 
@@ -77,7 +77,7 @@ record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) 
     record Step(Action action, int variant, int millis) {}
 
     /** Each history leaves out most actions, so that the others meet more often. */
-    static History random(long seed) {
+    public static History random(long seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         List<Action> actions = new ArrayList<>(List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT));
         Stream.of(Action.values()).filter(any -> random.nextInt(3) == 0).forEach(actions::add);
@@ -117,7 +117,7 @@ record History(long seed, Store store, DeletionPolicy policy, List<Step> steps) 
     }
 
     /** Reads what {@link #toString} writes. */
-    static History parse(String text) {
+    public static History parse(String text) {
         List<String> words = List.of(text.split(",", -1));
         return new History(
                 Long.parseLong(words.get(0)),

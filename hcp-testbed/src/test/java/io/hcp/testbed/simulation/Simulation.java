@@ -16,7 +16,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /** One run of a history: two processes of the library, tenant acme with its clients, and a neighbour in a shared datastore. */
-final class Simulation {
+public final class Simulation {
     private static final int PROCESSES = 2;
     /** Longer than a rollout that times out, followed by the longest backoff. */
     private static final Duration TO_CONVERGE = Duration.ofMinutes(40);
@@ -37,13 +37,13 @@ final class Simulation {
     private final SnapshotFiles snapshots;
 
     /** How a history went. */
-    record Result(History history, List<String> story, Trace trace, Optional<Violation> violation) {
-        Optional<String> invariant() {
+    public record Result(History history, List<String> story, Trace trace, Optional<Violation> violation) {
+        public Optional<String> invariant() {
             return violation.map(Violation::invariant);
         }
 
         /** The same violation with fewer steps. */
-        Result shrunk() {
+        public Result shrunk() {
             return run(history.shrink(shorter -> run(shorter).invariant().equals(invariant())));
         }
 
@@ -61,7 +61,7 @@ final class Simulation {
         this.scheduler = new Scheduler(world.time(), random);
     }
 
-    static Result run(History history) {
+    public static Result run(History history) {
         try (SnapshotFiles snapshots = new SnapshotFiles()) {
             return new Simulation(history, snapshots).run();
         } catch (IOException e) {

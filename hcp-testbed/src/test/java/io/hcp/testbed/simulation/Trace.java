@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** What happened in one history. {@code -Dhcp.trace} prints it. */
-final class Trace {
+public final class Trace {
     private static final boolean PRINTED = System.getProperty("hcp.trace") != null;
 
     private final Time time;
@@ -38,7 +38,7 @@ final class Trace {
         return digest;
     }
 
-    Map<String, Integer> counts() {
+    public Map<String, Integer> counts() {
         return counts;
     }
 }

@@ -1,6 +1,6 @@
 package io.hcp.testbed.stored;
 
-import io.hcp.testbed.proof.Jvm;
+import io.hcp.testbed.Jvm;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -12,7 +12,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** The programs that the first version came with, and those in its documents, unchanged. */
-final class EarlierPrograms {
+public final class EarlierPrograms {
     private static final Path SOURCES = Path.of(
             System.getProperty("hcp.top", ".."),
             "hcp-testbed/src/test/resources/io/hcp/testbed/stored/format-1/programs");
@@ -20,7 +20,7 @@ final class EarlierPrograms {
     private EarlierPrograms() {}
 
     /** Compiles all of them with this version of the library; returns what the compiler reports, empty if it is content. */
-    static String compile(Path classes) throws IOException {
+    public static String compile(Path classes) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         StringWriter messages = new StringWriter();
         List<String> options = List.of("-d", classes.toString(), "-proc:none", "-nowarn", "-cp", Jvm.classPath());

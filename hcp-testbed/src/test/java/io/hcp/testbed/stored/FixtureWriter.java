@@ -1,7 +1,7 @@
 package io.hcp.testbed.stored;
 
+import io.hcp.testbed.Jvm;
 import io.hcp.testbed.maintain.EarlierLibrary;
-import io.hcp.testbed.proof.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,0 +1,10 @@
+---
+outcome: "PASSED"
+commit: "48dfbf52"
+inputs: "unknown"
+date: "2026-12-26"
+hardware: "2 cores, 24 GiB"
+seconds: 0
+figures:
+- "the API server read the file of an init container, on the chosen node; a node joined with maxPods 77; no drift; the additions were removed again"
+problems: []

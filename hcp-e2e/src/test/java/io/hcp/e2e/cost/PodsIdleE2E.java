@@ -1,0 +1,182 @@
+package io.hcp.e2e.cost;
+
+import static io.hcp.e2e.support.pods.Screen.tell;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.ResourceProfile;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.e2e.runner.Bounds;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.pods.TenantPods;
+import io.hcp.e2e.support.pods.Tenants;
+import io.hcp.testbed.Programs;
+import io.hcp.testbed.under.UnderClusterExtension;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@EndToEnd(
+        name = "pods-idle",
+        method = "Measures one more idle tenant beside ten, and the same binaries with kubeadm's flags and probes")
+class PodsIdleE2E {
+    private static final String NAMESPACE = "tenants";
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration SETTLED = Duration.ofMinutes(2);
+
+    /** Go collects garbage at least every two minutes. */
+    private static final Duration MEASURED = Duration.ofMinutes(4);
+
+    private static final int NEIGHBOURS = 10;
+    private static final List<String> OURS = List.of("ours-1", "ours-2", "ours-3");
+    private static final List<String> KUBEADM = List.of("kubeadm-1", "kubeadm-2", "kubeadm-3");
+    private static final double MOST_PROCESSOR = Bounds.of("pods-idle.max-cpu-ratio");
+    private static final double MOST_MEMORY = Bounds.of("pods-idle.max-memory-ratio");
+
+    @RegisterExtension
+    static final UnderClusterExtension UNDER =
+            UnderClusterExtension.shared(o -> o.nodes(1).volumesPerNode(NEIGHBOURS + OURS.size() + KUBEADM.size()));
+
+    private final KubernetesClient client = UNDER.cluster().client();
+
+    @Test
+    void idle_besideKubeadm(TestReporter reporter) {
+        createTenants();
+        KUBEADM.forEach(this::giveKubeadmsFlags);
+        for (int i = 0; i < OURS.size(); i++) { // ours too, so that neither has the garbage of a first start
+            restart(List.of(OURS.get(i), KUBEADM.get(i)));
+        }
+        IdleCost.pass(SETTLED);
+        Map<String, SortedMap<String, Long>> tenants = Stream.concat(OURS.stream(), KUBEADM.stream())
+                .collect(Collectors.toMap(name -> name, TenantProcesses::of));
+        Map<Long, IdleCost> costs = IdleCost.measure(
+                tenants.values().stream()
+                        .flatMap(pids -> pids.values().stream())
+                        .toList(),
+                MEASURED);
+
+        IdleCost ours = median(OURS, tenants, costs);
+        IdleCost kubeadm = median(KUBEADM, tenants, costs);
+        double processor = ours.millicores() / kubeadm.millicores();
+        double memory = ours.own() / kubeadm.own();
+        Figure.publish(
+                reporter,
+                String.format(
+                        Locale.ROOT,
+                        "one more idle tenant beside ten takes %.0f mCPU and %.0f MiB of anonymous memory with one replica: %.2f of the processor and %.2f of the memory"
+                                + " with kubeadm's flags",
+                        ours.millicores(),
+                        ours.own(),
+                        processor,
+                        memory));
+        assertThat(processor).isLessThanOrEqualTo(MOST_PROCESSOR);
+        assertThat(memory).isLessThanOrEqualTo(MOST_MEMORY);
+    }
+
+    /** Prints each program of each tenant, and returns the median of the tenants. */
+    private static IdleCost median(
+            List<String> names, Map<String, SortedMap<String, Long>> tenants, Map<Long, IdleCost> costs) {
+        List<IdleCost> sums = new ArrayList<>();
+        for (String name : names) {
+            SortedMap<String, Long> programs = Objects.requireNonNull(tenants.get(name));
+            IdleCost sum = programs.values().stream()
+                    .map(costs::get)
+                    .reduce(IdleCost::plus)
+                    .orElseThrow();
+            tell(String.format(Locale.ROOT, "%-26s %s", name, sum));
+            programs.forEach((program, pid) -> tell(String.format(Locale.ROOT, "  %-24s %s", program, costs.get(pid))));
+            sums.add(sum);
+        }
+        return IdleCost.median(sums);
+    }
+
+    private void createTenants() {
+        Tenants.createNamespace(client, NAMESPACE);
+        Stream<TenantControlPlane> all = Stream.concat(
+                IntStream.rangeClosed(1, NEIGHBOURS).mapToObj(i -> neighbour("neighbour-" + i)),
+                Stream.concat(OURS.stream(), KUBEADM.stream())
+                        .map(name -> TenantPods.small(name, ExposureType.CLUSTER_IP)));
+        try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "idle")) {
+            tenants.hcp().install();
+            all.forEach(tenant -> tenants.hcp().apply(tenant).awaitReady(LIMIT));
+        }
+    }
+
+    /** With small requests, so that all fit on a node with two cores. */
+    private static TenantControlPlane neighbour(String name) {
+        ResourceProfile small = ResourceProfile.builder()
+                .requests(amounts -> amounts.cpu("5m").memory("64Mi"))
+                .build();
+        return TenantPods.small(name, ExposureType.CLUSTER_IP)
+                .withControlPlane(plane -> plane.apiServer(server -> server.resources(small))
+                        .controllerManager(manager -> manager.resources(small))
+                        .scheduler(scheduler -> scheduler.resources(small)))
+                .withDataStore(store -> store.etcd(etcd -> etcd.resources(small)));
+    }
+
+    /** As a plain client would have made them; the library is gone. */
+    private void giveKubeadmsFlags(String tenant) {
+        KubeadmFlags kubeadm = KubeadmFlags.of(minor());
+        client.apps()
+                .statefulSets()
+                .inNamespace(NAMESPACE)
+                .withName(tenant + "-etcd")
+                .accept(etcd ->
+                        etcd.getSpec().getTemplate().getSpec().getContainers().forEach(kubeadm::apply));
+        client.apps()
+                .deployments()
+                .inNamespace(NAMESPACE)
+                .withName(tenant)
+                .accept(plane ->
+                        plane.getSpec().getTemplate().getSpec().getContainers().forEach(kubeadm::apply));
+        await().atMost(LIMIT)
+                .until(() -> pods(tenant).stream()
+                        .anyMatch(pod ->
+                                pod.getSpec().getContainers().get(0).getEnv().isEmpty() && Readiness.isPodReady(pod)));
+    }
+
+    private void restart(List<String> tenants) {
+        List<Pod> before =
+                tenants.stream().flatMap(tenant -> pods(tenant).stream()).toList();
+        List<String> uids =
+                before.stream().map(pod -> pod.getMetadata().getUid()).toList();
+        before.forEach(pod -> client.resource(pod).withGracePeriod(1).delete());
+        await().atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> tenants.stream()
+                        .map(this::pods)
+                        .allMatch(pods -> pods.size() == 2
+                                && pods.stream()
+                                        .allMatch(pod -> Readiness.isPodReady(pod)
+                                                && !uids.contains(
+                                                        pod.getMetadata().getUid()))));
+    }
+
+    private List<Pod> pods(String tenant) {
+        return client.pods()
+                .inNamespace(NAMESPACE)
+                .withLabel("hcp.io/tenant", tenant)
+                .list()
+                .getItems();
+    }
+
+    private static String minor() {
+        String version = Programs.KUBERNETES_VERSION;
+        return version.substring(0, version.lastIndexOf('.'));
+    }
+}

@@ -1,0 +1,149 @@
+package io.hcp.e2e.cost;
+
+import static io.hcp.e2e.support.pods.Screen.tell;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.ControlPlane;
+import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.e2e.runner.Bounds;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.pods.Screen;
+import io.hcp.e2e.support.pods.TenantPods;
+import io.hcp.e2e.support.pods.Tenants;
+import io.hcp.testbed.bench.Ratio;
+import io.hcp.testbed.under.UnderClusterExtension;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * One replica and one member of etcd on one node, so that both sides run the same four programs on the same processors. The floor is
+ * the quicker of two ways to start them. The stricter limit leaves out the waits for the under cluster: the scheduler polls for a volume
+ * once a second, and the kubelet probes no more often.
+ */
+@EndToEnd(
+        name = "pods-start",
+        method =
+                "Compares the time from `apply` to `/readyz` with that of the same binaries as plain processes; medians of seven runs")
+class PodsStartE2E {
+    private static final String NAMESPACE = "tenants";
+    private static final String NAME = "start";
+    private static final String ADDRESS = "10.203.240.90";
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final int RUNS = 7;
+    private static final double MOST = Bounds.of("pods-start.max-ratio-without-waits");
+    private static final double MOST_WITH_WAITS = Bounds.of("pods-start.max-ratio");
+    private static final String ANSWERED = "client: got /readyz through the load balancer";
+    private static final TenantControlPlane TENANT =
+            TenantPods.small(NAME, ExposureType.LOAD_BALANCER).withNetworkProfile(network -> network.address(ADDRESS));
+
+    @RegisterExtension
+    static final UnderClusterExtension UNDER = UnderClusterExtension.shared(options -> options.nodes(1));
+
+    private final KubernetesClient client = UNDER.cluster().client();
+
+    @Test
+    void apply_besideTheBarePrograms(@TempDir Path files, TestReporter reporter) throws IOException {
+        Tenants.createNamespace(client, NAMESPACE);
+        List<Map<String, Double>> timelines = new ArrayList<>();
+        List<Double> inOrder = new ArrayList<>();
+        List<Double> atOnce = new ArrayList<>();
+        try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, NAME)) {
+            HostedControlPlanes hcp = tenants.hcp();
+            hcp.install();
+            var unusedWarmUp = create(hcp);
+            BarePrograms bare = new BarePrograms(NAME, files);
+            ReadyzClient ofBare = readyzClient();
+            delete(hcp);
+            for (int i = 1; i <= RUNS; i++) {
+                Map<String, Double> timeline = create(hcp);
+                delete(hcp);
+                timelines.add(timeline);
+                inOrder.add(bare.secondsToReady(ofBare, true));
+                atOnce.add(bare.secondsToReady(ofBare, false));
+                tell(String.format(
+                        Locale.ROOT,
+                        "run %d: %.2f s; bare %.2f s with etcd first, %.2f s at once",
+                        i,
+                        at(timeline, ANSWERED),
+                        inOrder.get(i - 1),
+                        atOnce.get(i - 1)));
+            }
+        }
+        judge(timelines, Ratio.median(inOrder) < Ratio.median(atOnce) ? inOrder : atOnce, reporter);
+    }
+
+    private static void judge(List<Map<String, Double>> timelines, List<Double> floors, TestReporter reporter) {
+        CreationTimeline.medians(timelines).forEach(Screen::tell);
+        List<Double> answered = timelines.stream().map(run -> at(run, ANSWERED)).toList();
+        List<Double> starting = between(timelines, CreationTimeline.WRITTEN, CreationTimeline.ETCD_STARTED);
+        List<Double> routing = between(timelines, CreationTimeline.READY, ANSWERED);
+        Ratio whole = new Ratio(answered, floors);
+        Ratio rest = new Ratio(
+                IntStream.range(0, RUNS)
+                        .mapToObj(i -> answered.get(i) - starting.get(i) - routing.get(i))
+                        .toList(),
+                floors);
+        System.out.println(whole.describe("apply to /readyz", "the bare programs"));
+        Figure.publish(
+                reporter,
+                String.format(
+                        Locale.ROOT,
+                        "/readyz after %.1f s, %.2f times the bare programs; the under cluster takes %.1f s to start etcd and %.1f s"
+                                + " to route to the ready API server; without these %.2f times",
+                        Ratio.median(answered),
+                        whole.ofMedians(),
+                        Ratio.median(starting),
+                        Ratio.median(routing),
+                        rest.ofMedians()));
+        Figure.goalAtMost(reporter, "pods-start.goal-ratio", whole.ofMedians());
+        assertThat(whole.ofMedians()).isLessThanOrEqualTo(MOST_WITH_WAITS);
+        assertThat(rest.ofMedians())
+                .as("without the waits for the under cluster")
+                .isLessThanOrEqualTo(MOST);
+    }
+
+    private static List<Double> between(List<Map<String, Double>> timelines, String first, String last) {
+        return timelines.stream().map(run -> at(run, last) - at(run, first)).toList();
+    }
+
+    private static double at(Map<String, Double> timeline, String event) {
+        return Objects.requireNonNull(timeline.get(event), event);
+    }
+
+    private Map<String, Double> create(HostedControlPlanes hcp) {
+        try (CreationTimeline timeline = new CreationTimeline(client, NAMESPACE, NAME)) {
+            Instant begun = Instant.now();
+            ControlPlane tenant = hcp.apply(TENANT);
+            readyzClient().awaitReady("https://" + ADDRESS + ":6443");
+            timeline.mark(ANSWERED);
+            tenant.awaitReady(LIMIT);
+            timeline.mark("library: awaitReady returned, pods can be created");
+            return timeline.since(begun);
+        }
+    }
+
+    private ReadyzClient readyzClient() {
+        return new ReadyzClient(StoredManifests.awaitAuthority(client, NAMESPACE, NAME));
+    }
+
+    private void delete(HostedControlPlanes hcp) {
+        hcp.delete(NAME).await(LIMIT);
+        StoredManifests.awaitNothing(client, NAMESPACE, NAME);
+    }
+}

@@ -1,0 +1,254 @@
+package io.hcp.e2e.crashes;
+
+import static io.hcp.e2e.support.pods.Screen.tell;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.Manifests;
+import io.hcp.core.internal.cluster.plan.ClusterTask;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.pods.LibraryProcess;
+import io.hcp.e2e.support.pods.SharedCluster;
+import io.hcp.e2e.support.pods.Tenants;
+import io.hcp.testbed.Jvm;
+import io.hcp.testbed.Kubectl;
+import io.hcp.testbed.Programs;
+import io.hcp.testbed.cluster.NamespaceSecrets;
+import io.hcp.testbed.local.RealStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+@EndToEnd(
+        name = "pods-crash",
+        method =
+                "Sends SIGKILL to a JVM with a tenant in pods at the start of each kind of step; the next JVM must finish")
+class PodsCrashE2E {
+    private static final int KILLED = 128 + 9;
+
+    /**
+     * Killed at writes in memory: what needs a snapshot, a quota, or an etcd that is full, has lost members or gets more. See
+     * {@code PodsCrashTest}, {@code PodsRequestsTest}, {@code PodsRestoreTest}, {@code PodsDatastoreTest}, {@code PodsQuotaTest} and {@code
+     * EtcdSpaceTest}.
+     */
+    private static final EnumSet<ClusterTask> IN_MEMORY = EnumSet.of(
+            ClusterTask.ENFORCE_QUOTA,
+            ClusterTask.APPLY_MANIFESTS,
+            ClusterTask.SNAPSHOT,
+            ClusterTask.VERIFY,
+            ClusterTask.MARK_RESTORING,
+            ClusterTask.TAKE_OVER,
+            ClusterTask.CLEAR_DATASTORE,
+            ClusterTask.SEED_DATASTORE,
+            ClusterTask.RESTORE,
+            ClusterTask.RECLAIM_SPACE,
+            ClusterTask.REPLACE_MEMBERS,
+            ClusterTask.ADD_MEMBERS);
+
+    /** Killed by scenarios {@code rotation-stages} and {@code pods-histories}. */
+    private static final EnumSet<ClusterTask> STAGED = EnumSet.range(ClusterTask.BEGIN_ROTATION, ClusterTask.UPGRADE);
+
+    private static final String NAMESPACE = "tenants";
+    private static final String NAME = "victim";
+    private static final Duration LIMIT = Duration.ofMinutes(6);
+    private static final TenantControlPlane VICTIM = TenantControlPlane.builder()
+            .name(NAME)
+            .tenantId("b23456789bcdfghj")
+            .kubernetesVersion(Programs.KUBERNETES_VERSION)
+            .controlPlane(c -> c.replicas(1))
+            .kubernetes(k -> k.encryptionAtRest(e -> {}))
+            .lifecycle(l -> l.deletionPolicy(DeletionPolicy.RETAIN))
+            .build();
+    private static final TenantControlPlane FLAG =
+            VICTIM.withControlPlane(c -> c.scheduler(s -> s.putExtraArg("v", "1")));
+    private static final TenantControlPlane TUNED =
+            FLAG.withDataStore(d -> d.etcd(e -> e.putExtraArg("max-txn-ops", "200")));
+    private static final TenantControlPlane MOVED = TUNED.withNetworkProfile(n -> n.port(7443));
+    private static final TenantControlPlane SHARING = TenantControlPlane.builder()
+            .name(NAME)
+            .tenantId("c23456789bcdfghj")
+            .kubernetesVersion(Programs.KUBERNETES_VERSION)
+            .controlPlane(c -> c.replicas(1))
+            .dataStore(d -> d.name(RealStore.NAME))
+            .lifecycle(l -> l.deletionPolicy(DeletionPolicy.RETAIN))
+            .build();
+
+    @RegisterExtension
+    static final SharedCluster UNDER = SharedCluster.create();
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    Path files;
+
+    private final KubernetesClient client = UNDER.cluster().client();
+    private final List<String> killed = new ArrayList<>();
+    private Optional<String> authority = Optional.empty();
+
+    @BeforeEach
+    void install() {
+        Tenants.createNamespace(client, NAMESPACE);
+        try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "install")) {
+            tenants.hcp().install();
+        }
+    }
+
+    @Test
+    void everyStepClass(TestReporter reporter) throws Exception {
+        kill(
+                VICTIM,
+                "record description",
+                "create authorities",
+                "create encryption key",
+                "expose",
+                "issue certificates",
+                "start datastore",
+                "start control plane",
+                "await rollout",
+                "bind first roles",
+                "await readiness");
+        write(finish(VICTIM));
+        kill(FLAG, "roll control plane");
+        finish(FLAG);
+        kill(TUNED, "roll datastore");
+        finish(TUNED);
+        kill(MOVED, "publish endpoint");
+        finish(MOVED);
+        client.policy().v1().podDisruptionBudget().inNamespace(NAMESPACE).delete();
+        kill("reconcile", NAME, "repair objects");
+        finish(MOVED);
+        kill("delete", NAME, "mark deletion", "stop control plane", "stop datastore", "retain data");
+        delete();
+        read(finish(MOVED));
+        finish(MOVED.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.DELETE)));
+        kill("delete", NAME, "remove objects");
+        delete();
+        assertThat(left()).isEmpty();
+        int kept = share();
+        assertThat(killed)
+                .containsExactlyInAnyOrder(EnumSet.complementOf(IN_MEMORY).stream()
+                        .filter(task -> !STAGED.contains(task))
+                        .map(ClusterTask::title)
+                        .toArray(String[]::new));
+        Figure.publish(
+                reporter,
+                "%d step classes, each next JVM went on: same CA, same data, nothing left; %d keys of neighbours in a shared etcd are what they were"
+                        .formatted(killed.size(), kept));
+    }
+
+    /** Comes to a shared etcd and leaves it, with and without its data; returns how many keys of others are there. */
+    private int share() throws Exception {
+        authority = Optional.empty();
+        try (RealStore store = new RealStore(UNDER.cluster().hostAddress(), new NamespaceSecrets(client, NAMESPACE));
+                EtcdClient root = store.asRoot();
+                Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "share")) {
+            tenants.hcp().apply(store.describe());
+            Neighbours neighbours = new Neighbours(root, SHARING.tenantId().orElseThrow());
+            kill(SHARING, "admit to datastore");
+            write(finish(SHARING));
+            kill("delete", NAME, "exclude from datastore");
+            delete();
+            neighbours.assertAlone(true);
+            read(finish(SHARING.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.DELETE))));
+            kill("delete", NAME, "wipe part of datastore");
+            delete();
+            neighbours.assertAlone(false);
+            return neighbours.keys();
+        }
+    }
+
+    private void kill(TenantControlPlane wanted, String... steps) throws Exception {
+        kill("apply", manifest(wanted), steps);
+    }
+
+    private String manifest(TenantControlPlane wanted) throws Exception {
+        return Files.writeString(files.resolve("wanted.yaml"), Manifests.toYaml(wanted))
+                .toString();
+    }
+
+    private void kill(String verb, String argument, String... steps) throws Exception {
+        for (String step : steps) {
+            assertThat(run("begun " + step, verb, argument)).as(step).isEqualTo(KILLED);
+            killed.add(step);
+            tell("killed at the beginning of: " + step);
+            assertSameAuthority();
+        }
+    }
+
+    private int run(String point, String verb, String argument) throws Exception {
+        Path kubeconfig =
+                Files.writeString(files.resolve("kubeconfig"), UNDER.cluster().kubeconfig());
+        Process jvm =
+                Jvm.start(LibraryProcess.class, Map.of(), kubeconfig.toString(), NAMESPACE, point, verb, argument);
+        jvm.getOutputStream().close(); // so that it ends when it is done
+        return jvm.waitFor();
+    }
+
+    private void assertSameAuthority() {
+        Optional.ofNullable(client.secrets()
+                        .inNamespace(NAMESPACE)
+                        .withName(NAME + "-ca")
+                        .get())
+                .map(secret -> secret.getData().get("tls.crt"))
+                .ifPresent(now -> {
+                    assertThat(now).isEqualTo(authority.orElse(now));
+                    authority = Optional.of(now);
+                });
+    }
+
+    /** Lets a JVM go on to the end; returns a kubeconfig of the tenant. */
+    private String finish(TenantControlPlane wanted) throws Exception {
+        assertThat(run(LibraryProcess.NEVER, "apply", manifest(wanted))).isZero();
+        assertSameAuthority();
+        try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "look")) {
+            HostedControlPlanes hcp = tenants.hcp();
+            assertThat(hcp.plan(wanted).isEmpty()).as("%s", hcp.plan(wanted)).isTrue();
+            return hcp.get(NAME).orElseThrow().awaitReady(LIMIT).kubeconfig(k -> k.user("tester"));
+        }
+    }
+
+    private void delete() throws Exception {
+        assertThat(run(LibraryProcess.NEVER, "delete", NAME)).isZero();
+    }
+
+    private static void write(String kubeconfig) {
+        try (Kubectl kubectl = new Kubectl(kubeconfig)) {
+            kubectl.run("create", "configmap", "kept", "--from-literal=word=value")
+                    .orThrow();
+        }
+    }
+
+    private static void read(String kubeconfig) {
+        try (Kubectl kubectl = new Kubectl(kubeconfig)) {
+            assertThat(kubectl.run("get", "configmap", "kept", "-o", "jsonpath={.data.word}")
+                            .orThrow())
+                    .isEqualTo("value");
+        }
+    }
+
+    private List<String> left() {
+        List<HasMetadata> all = new ArrayList<>();
+        all.addAll(client.secrets().inNamespace(NAMESPACE).list().getItems());
+        all.addAll(client.services().inNamespace(NAMESPACE).list().getItems());
+        all.addAll(client.persistentVolumeClaims().inNamespace(NAMESPACE).list().getItems());
+        all.addAll(client.pods().inNamespace(NAMESPACE).list().getItems());
+        return all.stream()
+                .map(one -> one.getKind() + " " + one.getMetadata().getName())
+                .toList();
+    }
+}

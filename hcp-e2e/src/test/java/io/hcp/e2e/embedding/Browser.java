@@ -1,0 +1,144 @@
+package io.hcp.e2e.embedding;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** A page in headless Chromium, over the DevTools protocol. */
+final class Browser implements AutoCloseable {
+    private static final Pattern LISTENING = Pattern.compile("DevTools listening on (ws://\\S+)");
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final Process chromium;
+    private final LinkedBlockingQueue<String> messages = new LinkedBlockingQueue<>();
+    private final WebSocket socket;
+    private int lastId;
+
+    /**
+     * Starts Chromium.
+     *
+     * @param profile a directory for what it stores
+     * @return nothing if there is none on {@code PATH}
+     */
+    static Optional<Browser> start(Path profile) throws Exception {
+        Optional<Path> program = Arrays.stream(System.getenv("PATH").split(":"))
+                .map(directory -> Path.of(directory, "chromium"))
+                .filter(Files::isExecutable)
+                .findFirst();
+        return program.isEmpty() ? Optional.empty() : Optional.of(new Browser(program.get(), profile));
+    }
+
+    private Browser(Path program, Path profile) throws Exception {
+        ProcessBuilder command = new ProcessBuilder(
+                program.toString(),
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--remote-debugging-port=0",
+                "--window-size=390,800",
+                "--user-data-dir=" + profile,
+                "about:blank");
+        if (System.getProperty("user.name").equals("root")) {
+            command.command().add("--no-sandbox"); // it does not start as root otherwise
+        }
+        chromium = command.redirectErrorStream(true).start();
+        URI devTools = URI.create(address(chromium.inputReader()));
+        HttpClient client = HttpClient.newHttpClient();
+        JsonNode pages = JSON.readTree(client.send(
+                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + devTools.getPort() + "/json/list"))
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .body());
+        String target = pages.get(0).get("webSocketDebuggerUrl").asString();
+        socket = client.newWebSocketBuilder()
+                .buildAsync(URI.create(target), new Collector(messages))
+                .join();
+    }
+
+    void open(URI page) throws Exception {
+        JsonNode unused = call("Page.navigate", "{\"url\": \"" + page + "\"}");
+    }
+
+    private static String address(BufferedReader output) throws IOException {
+        for (String line = output.readLine(); line != null; line = output.readLine()) {
+            Matcher matcher = LISTENING.matcher(line);
+            if (matcher.find()) {
+                return matcher.group(1);
+            }
+        }
+        throw new IOException("Chromium ended");
+    }
+
+    /** {@return what a person reads on the page now} */
+    String text() throws Exception {
+        JsonNode answer = call("Runtime.evaluate", "{\"expression\": \"document.body?.innerText ?? ''\"}");
+        return answer.at("/result/result/value").asString();
+    }
+
+    void screenshot(Path file) throws Exception {
+        JsonNode answer = call("Page.captureScreenshot", "{\"captureBeyondViewport\": true}");
+        Files.write(file, Base64.getDecoder().decode(answer.at("/result/data").asString()));
+    }
+
+    private JsonNode call(String method, String parameters) throws Exception {
+        lastId++;
+        socket.sendText("{\"id\": %d, \"method\": \"%s\", \"params\": %s}".formatted(lastId, method, parameters), true)
+                .join();
+        while (true) {
+            String message = messages.poll(1, TimeUnit.MINUTES);
+            if (message == null) {
+                throw new IOException("Chromium does not answer " + method);
+            }
+            JsonNode answer = JSON.readTree(message);
+            if (answer.path("id").asInt(0) == lastId) {
+                return answer;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        socket.abort();
+        chromium.destroy();
+        Process unused = chromium.onExit().join();
+    }
+
+    /** Puts messages together, which come in parts. */
+    private record Collector(LinkedBlockingQueue<String> messages, StringBuilder parts) implements WebSocket.Listener {
+        Collector(LinkedBlockingQueue<String> messages) {
+            this(messages, new StringBuilder());
+        }
+
+        @Override
+        public CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
+            parts.append(data);
+            if (last) {
+                messages.add(parts.toString());
+                parts.setLength(0);
+            }
+            socket.request(1);
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.hcp.e2e.embedding;
+
+import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.Programs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Builds projects that are not part of this one. */
+public final class Maven {
+    private static final Duration LIMIT = Duration.ofMinutes(20);
+
+    private Maven() {}
+
+    /**
+     * Runs the Maven of this checkout. Libraries are kept between runs, apart from those of this user.
+     *
+     * @param pom the project
+     * @param arguments goals and options
+     * @return what it prints
+     */
+    public static String run(Path pom, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("hcp.top", "..")).resolve("mvnw").toString(),
+                "--batch-mode",
+                "--quiet",
+                "--update-snapshots",
+                "--file=" + pom,
+                "-Dmaven.repo.local=" + Programs.cache().resolve("frameworks/maven")));
+        command.addAll(List.of(arguments));
+        return CommandLine.run(LIMIT, Map.of("JAVA_HOME", System.getProperty("java.home")), command)
+                .orThrow();
+    }
+}

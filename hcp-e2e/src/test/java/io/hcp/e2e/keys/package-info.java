@@ -1,0 +1,5 @@
+/** Certificate renewal, key rotation and KMS. */
+@NullMarked
+package io.hcp.e2e.keys;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,190 @@
+package io.hcp.e2e.nightly.operator;
+
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.hcp.api.ControlPlane;
+import io.hcp.api.model.AuditLevel;
+import io.hcp.api.model.AuditPolicy;
+import io.hcp.api.model.AuditStage;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.fabric.BriefConnections;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.Endpoints;
+import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.tenant.TenantClient;
+import io.hcp.pki.TenantPki;
+import io.hcp.testbed.Programs;
+import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.UnderWorld;
+import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Control planes that are processes of this machine, in the part of tenants of an imagined under cluster whose time can be
+ * turned. Both sides have the same authority, so that what the library does in a tenant is done in the real one.
+ */
+final class RealTenants implements AutoCloseable {
+    private static final Duration LIMIT = Duration.ofMinutes(40);
+    private static final String LOCAL = "127.0.0.1";
+
+    private final Path directory;
+    private final HostedControlPlanes hcp;
+    private final Map<String, ControlPlane> tenants = new TreeMap<>();
+    private final List<Read> reads = new ArrayList<>();
+
+    /**
+     * That the library has read in a tenant.
+     *
+     * @param tenant its name
+     * @param at when, by the time that is turned
+     * @param requests how many answers it got
+     */
+    record Read(String tenant, Instant at, int requests) {}
+
+    RealTenants(List<String> names) throws IOException {
+        directory = Files.createTempDirectory("hcp-real-").toRealPath();
+        hcp = HostedControlPlanes.local(options -> options.dataDirectory(directory));
+        AuditPolicy everything = AuditPolicy.builder()
+                .addOmitStages(AuditStage.REQUEST_RECEIVED)
+                .addRule(rule -> rule.level(AuditLevel.METADATA))
+                .build();
+        names.forEach(name -> tenants.put(
+                name,
+                hcp.apply(TenantControlPlane.builder()
+                        .name(name)
+                        .kubernetesVersion(Programs.KUBERNETES_VERSION)
+                        .kubernetes(kubernetes -> kubernetes.auditPolicy(everything))
+                        .build())));
+        tenants.values().forEach(tenant -> tenant.awaitReady(LIMIT));
+    }
+
+    ControlPlane tenant(String name) {
+        return Objects.requireNonNull(tenants.get(name), name);
+    }
+
+    Path auditLog(String name) {
+        return directory.resolve("tenants").resolve(name).resolve("logs").resolve("audit.log");
+    }
+
+    List<Read> reads() {
+        return List.copyOf(reads);
+    }
+
+    /** Describes the same tenants to an under cluster: with their authorities, and known at the ports of the real ones. */
+    void describe(UnderWorld world) throws IOException {
+        for (Map.Entry<String, ControlPlane> tenant : tenants.entrySet()) {
+            Path pki = directory.resolve("tenants").resolve(tenant.getKey()).resolve("pki");
+            Secret authority = new SecretBuilder()
+                    .withApiVersion("v1")
+                    .withNewMetadata()
+                    .withName("real-" + tenant.getKey())
+                    .withNamespace("tenants")
+                    .endMetadata()
+                    .addToData("tls.crt", base64(pki.resolve("ca.crt")))
+                    .addToData("tls.key", base64(pki.resolve("ca.key")))
+                    .build();
+            world.applyAsOther(Models.tree(authority));
+        }
+    }
+
+    private static String base64(Path file) throws IOException {
+        return Base64.getEncoder().encodeToString(Files.readAllBytes(file));
+    }
+
+    TenantControlPlane described(String name) {
+        return TenantControlPlane.builder()
+                .name(name)
+                .kubernetesVersion(Programs.KUBERNETES_VERSION)
+                .networkProfile(network -> network.port(tenant(name).endpoint().getPort()))
+                .pki(pki -> pki.authorities(authorities -> authorities.cluster("real-" + name)))
+                .build();
+    }
+
+    /** The imagined under cluster, but that what is read and written in tenants is read and written in the real ones. */
+    UnderCluster in(FakeUnderCluster cluster, UnderWorld world) {
+        Pods pods = instead(
+                Pods.class,
+                cluster.pods(),
+                "write",
+                arguments -> write((String) arguments[1], (TenantPki) arguments[2], (List<?>) arguments[3]));
+        Endpoints real = new BriefConnections(Clock.systemUTC());
+        Endpoints endpoints = (server, authorities, paths) -> {
+            List<Endpoints.HttpAnswer> said =
+                    real.read(URI.create("https://" + LOCAL + ":" + server.getPort()), authorities, paths);
+            reads.add(new Read(at(server.getPort()), world.time().instant(), said.size()));
+            return said;
+        };
+        return instead(
+                UnderCluster.class,
+                instead(UnderCluster.class, cluster, "pods", arguments -> pods),
+                "endpoints",
+                arguments -> endpoints);
+    }
+
+    private interface Call {
+        Object of(Object[] arguments);
+    }
+
+    private static <T> T instead(Class<T> type, T whole, String name, Call call) {
+        return type.cast(Proxy.newProxyInstance(
+                RealTenants.class.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                    if (method.getName().equals(name)) {
+                        return call.of(arguments);
+                    }
+                    try {
+                        return method.invoke(whole, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause() == null ? e : e.getCause();
+                    }
+                }));
+    }
+
+    private String at(int port) {
+        return tenants.entrySet().stream()
+                .filter(tenant -> tenant.getValue().endpoint().getPort() == port)
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Object write(String pod, TenantPki authorities, List<?> objects) {
+        String name = tenants.keySet().stream()
+                .filter(tenant -> pod.startsWith(tenant + "-"))
+                .findFirst()
+                .orElseThrow();
+        TenantClient.overOneConnection(() -> authorities, Clock.systemUTC())
+                .write(
+                        tenant(name).endpoint(),
+                        objects.stream().map(TenantObject.class::cast).toList());
+        return true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        tenants.keySet().forEach(name -> hcp.delete(name).await(LIMIT));
+        hcp.close();
+        try (Stream<Path> tree = Files.walk(directory)) {
+            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(path);
+            }
+        }
+    }
+}

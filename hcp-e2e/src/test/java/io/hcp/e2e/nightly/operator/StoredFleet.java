@@ -1,0 +1,240 @@
+package io.hcp.e2e.nightly.operator;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.OwnerReference;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
+import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.hcp.api.Condition;
+import io.hcp.api.TenantCertificate;
+import io.hcp.api.model.Cidr;
+import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.blueprint.CertificateBlueprint;
+import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.pki.PodFiles;
+import io.hcp.core.internal.cluster.pki.SecretTexts;
+import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.render.TenantObjects;
+import io.hcp.core.internal.engine.CertificateCondition;
+import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.pki.Authority;
+import io.hcp.pki.RenewalPolicy;
+import io.hcp.pki.TenantPki;
+import io.hcp.testbed.Programs;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Tenants that are ready, as they are stored: each with its own authorities and certificates, drawn up by the library and
+ * written in its name, and told to be ready by somebody who has not looked. A thousand of them would take real controllers, and
+ * pods, much longer than all else here. That nothing is amiss with them is seen by what the library says of them.
+ *
+ * @param client writes them
+ * @param namespace where
+ */
+public record StoredFleet(KubernetesClient client, String namespace) {
+    /** The controllers that a control plane needs to be ready. None of them creates pods. */
+    public static final String NO_PODS =
+            "serviceaccount-controller,serviceaccount-token-controller,root-ca-certificate-publisher-controller";
+
+    private static final int AT_A_TIME = 16;
+    private static final int SUBNET = 250;
+    private static final Quantity SIZE = new Quantity("8Gi");
+
+    /** Stores tenants {@code tFIRST} and following. Their numbers decide their addresses. */
+    public void store(int first, int count) {
+        ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME);
+        try {
+            CompletableFuture.allOf(IntStream.range(first, first + count)
+                            .mapToObj(i -> CompletableFuture.runAsync(() -> store(tenant(i)), threads))
+                            .toArray(CompletableFuture[]::new))
+                    .join();
+        } finally {
+            threads.shutdown();
+        }
+    }
+
+    private static TenantControlPlane tenant(int number) {
+        String address = "10.96.%d.%d".formatted(100 + number / SUBNET, 1 + number % SUBNET);
+        return ClusterDefaults.resolve(
+                TenantControlPlane.builder()
+                        .name("t" + number)
+                        .tenantId("b23456789bcdfghj")
+                        .kubernetesVersion(Programs.KUBERNETES_VERSION)
+                        .networkProfile(network -> network.exposure(ExposureType.CLUSTER_IP)
+                                .address(address)
+                                .addServiceCidrs(Cidr.parse("10.160.0.0/16")))
+                        .build(),
+                Optional.empty());
+    }
+
+    private void store(TenantControlPlane tenant) {
+        TenantRecord record = TenantRecord.planned(tenant, Optional.empty())
+                .withEncryption(EncryptionState.NONE)
+                .asServed();
+        GenericKubernetesResource own =
+                client.resource(resource(OwnObject.fresh(namespace, record))).create();
+        TenantObjects objects = objects(tenant, owner(own));
+        URI server = URI.create("https://" + tenant.networkProfile().address().orElseThrow() + ":6443");
+        List<TenantCertificate> certificates = secrets(tenant, objects, server);
+        List.<HasMetadata>of(
+                        objects.controlPlane().serviceAccount(),
+                        objects.services().api(tenant),
+                        objects.services().etcd(),
+                        objects.etcd().budget(),
+                        objects.etcd().statefulSet(),
+                        objects.controlPlane().budget(),
+                        objects.controlPlane().deployment())
+                .forEach(this::apply);
+        // No controller runs that would observe them.
+        String observed = "{\"status\": {\"observedGeneration\": 1}}";
+        Stream.<HasMetadata>of(
+                        objects.etcd().statefulSet(), objects.controlPlane().deployment())
+                .forEach(workload -> client.resource(workload)
+                        .inNamespace(namespace)
+                        .subresource("status")
+                        .patch(PatchContext.of(PatchType.JSON_MERGE), observed));
+        own.setAdditionalProperty("status", status(own, server, claim(objects), certificates));
+        var unused = client.resource(own).updateStatus();
+    }
+
+    private static OwnerReference owner(GenericKubernetesResource own) {
+        return new OwnerReferenceBuilder()
+                .withApiVersion(own.getApiVersion())
+                .withKind(own.getKind())
+                .withName(own.getMetadata().getName())
+                .withUid(own.getMetadata().getUid())
+                .withController(true)
+                .withBlockOwnerDeletion(false)
+                .build();
+    }
+
+    private TenantObjects objects(TenantControlPlane tenant, OwnerReference owner) {
+        return TenantObjects.of(
+                new ObjectMetadata(new TenantNames(namespace, tenant.name()), Optional.of(owner)),
+                tenant,
+                ReleaseCatalog.bundled().find(tenant.kubernetesVersion()).orElseThrow(),
+                EncryptionState.NONE,
+                Blueprint.RENDER_REVISION,
+                tenant.networkProfile().address().orElseThrow(),
+                Optional.empty());
+    }
+
+    /** What is made once is created, all else is applied; returns the certificates. */
+    private List<TenantCertificate> secrets(TenantControlPlane tenant, TenantObjects objects, URI server) {
+        TenantNames names = objects.frame().names();
+        TenantPki pki = TenantPki.create(List.of(), CertificateBlueprint.policy(tenant), Map.of(), Clock.systemUTC());
+        List<Secret> made = new ArrayList<>();
+        for (Authority authority : Authority.values()) {
+            var credential = pki.authority(authority).credential();
+            made.add(objects.secrets()
+                    .authority(names.authority(authority), credential.certificatePem(), credential.keyPem()));
+        }
+        made.add(objects.secrets()
+                .authority(
+                        names.serviceAccountKey(),
+                        pki.serviceAccountPublicKeysPem(),
+                        pki.serviceAccountKey().privateKeyPem()));
+        Map<String, ClusterObject> known =
+                made.stream().map(Models::tree).collect(Collectors.toMap(ClusterObject::name, Function.identity()));
+        made.forEach(secret -> client.resource(secret).inNamespace(namespace).create());
+        PodFiles present =
+                new PodFiles(new SecretTexts(names, known), tenant, pki, Clock.systemUTC(), RenewalPolicy.DEFAULT);
+        PodFiles given = present.issuing(present.outdated());
+        given.render(objects, server).forEach(this::apply);
+        return given.shown();
+    }
+
+    private void apply(HasMetadata object) {
+        var unused = client.resource(object)
+                .inNamespace(namespace)
+                .fieldManager("hcp")
+                .forceConflicts()
+                .serverSideApply();
+    }
+
+    /** The claim of the volume of etcd, as the StatefulSet's controller would make it. */
+    private String claim(TenantObjects objects) {
+        TenantNames names = objects.frame().names();
+        return client.resource(new PersistentVolumeClaimBuilder()
+                        .withNewMetadata()
+                        .withName(names.claim(names.etcd() + "-0"))
+                        .withLabels(objects.etcd()
+                                .statefulSet()
+                                .getSpec()
+                                .getTemplate()
+                                .getMetadata()
+                                .getLabels())
+                        .endMetadata()
+                        .withNewSpec()
+                        .withAccessModes("ReadWriteOnce")
+                        .withNewResources()
+                        .withRequests(Map.of("storage", SIZE))
+                        .endResources()
+                        .endSpec()
+                        .build())
+                .inNamespace(namespace)
+                .create()
+                .getMetadata()
+                .getUid();
+    }
+
+    private static Map<String, Object> status(
+            GenericKubernetesResource own, URI server, String claim, List<TenantCertificate> certificates) {
+        long generation = own.getMetadata().getGeneration();
+        Condition valid = CertificateCondition.of(certificates, Instant.now());
+        return Map.of(
+                "phase", "Ready",
+                "observedGeneration", generation,
+                "endpoint", server.toString(),
+                "published", server.toString(),
+                "record", own.getMetadata().getAnnotations().get(OwnObject.KEPT),
+                "volumes", List.of(claim),
+                "certificateExpiry",
+                        CertificateCondition.expiry(certificates).orElseThrow().toString(),
+                "conditions",
+                        List.of(
+                                condition("Ready", "Serving", "every replica serves", generation),
+                                condition("Reconciled", "AsDescribed", "what runs is what the spec says", generation),
+                                condition(valid.type(), valid.reason(), valid.message(), generation)));
+    }
+
+    private static Map<String, Object> condition(String type, String reason, String message, long generation) {
+        return Map.of(
+                "type", type,
+                "status", "True",
+                "reason", reason,
+                "message", message,
+                "lastTransitionTime", Instant.now().toString(),
+                "observedGeneration", generation);
+    }
+
+    private GenericKubernetesResource resource(ClusterObject object) {
+        return client.getKubernetesSerialization().convertValue(object.tree(), GenericKubernetesResource.class);
+    }
+}

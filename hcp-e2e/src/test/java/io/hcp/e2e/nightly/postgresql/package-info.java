@@ -1,0 +1,5 @@
+/** Long scenarios with PostgreSQL. */
+@NullMarked
+package io.hcp.e2e.nightly.postgresql;
+
+import org.jspecify.annotations.NullMarked;

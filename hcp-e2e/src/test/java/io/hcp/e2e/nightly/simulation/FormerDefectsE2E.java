@@ -1,0 +1,113 @@
+package io.hcp.e2e.nightly.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.Jvm;
+import io.hcp.testbed.simulation.History;
+import io.hcp.testbed.simulation.Simulation;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each defect is put into a copy of one source file, whose classes then replace the library's in another JVM. */
+@EndToEnd(name = "simulation-defects", method = "Puts three fixed defects back; the simulation must find each")
+class FormerDefectsE2E {
+    private static final Path SOURCES = Path.of(
+            System.getProperty("hcp.top", ".."), "hcp-core/kubernetes/src/main/java/io/hcp/core/internal/cluster");
+    private static final int MOST_HISTORIES = 1_000;
+
+    record Defect(String name, String file, String right, String wrong) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    static Stream<Defect> defects() {
+        return Stream.of(
+                new Defect(
+                        "certificates issued by a wrong clock",
+                        "IssuingClock.java",
+                        "cluster.clockAhead()",
+                        "Duration.ZERO"),
+                new Defect(
+                        "no last snapshot after a deletion in the foreground",
+                        "Removal.java",
+                        "etcd.ensure(tenant);",
+                        ""),
+                new Defect(
+                        "a restore from a backup runs again",
+                        "request/RequestedWork.java",
+                        "requireNew(request, outcome);",
+                        ""));
+    }
+
+    @ParameterizedTest
+    @MethodSource("defects")
+    void simulation_defectPutBack_findsIt(Defect defect, @TempDir Path classes, TestReporter reporter)
+            throws IOException {
+        Path source = SOURCES.resolve(defect.file());
+        assertThat(source).content().contains(defect.right());
+        Path copy = Files.writeString(
+                classes.resolve(source.getFileName()),
+                Files.readString(source).replace(defect.right(), defect.wrong()));
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-d",
+                                classes.toString(),
+                                "-cp",
+                                Jvm.classPath(),
+                                copy.toString()))
+                .isZero();
+
+        String found = CommandLine.run(
+                        Duration.ofMinutes(20),
+                        Map.of(),
+                        List.of(
+                                System.getProperty("java.home") + "/bin/java",
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                classes + File.pathSeparator + Jvm.classPath(),
+                                FormerDefectsE2E.class.getName()))
+                .orThrow();
+
+        System.out.print(found.indent(2));
+        History history =
+                History.parse(found.substring(found.lastIndexOf('=') + 1).strip());
+        assertThat(Simulation.run(history).violation())
+                .as("the same history without the defect")
+                .isEmpty();
+        Figure.publish(
+                reporter,
+                "%s: history %d, shrunk to %d steps"
+                        .formatted(defect, history.seed(), history.steps().size()));
+    }
+
+    /** Prints the first violation. */
+    public static void main(String[] arguments) {
+        System.out.println(LongStream.rangeClosed(1, MOST_HISTORIES)
+                .mapToObj(seed -> Simulation.run(History.random(seed)))
+                .filter(result -> result.violation().isPresent())
+                .findFirst()
+                .orElseThrow()
+                .shrunk());
+    }
+}

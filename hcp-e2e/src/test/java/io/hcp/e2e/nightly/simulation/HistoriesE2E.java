@@ -1,0 +1,63 @@
+package io.hcp.e2e.nightly.simulation;
+
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.testbed.engine.CancelTest;
+import io.hcp.testbed.engine.CrashTrial;
+import io.hcp.testbed.engine.FaultTrial;
+import io.hcp.testbed.engine.FrozenEngineTest;
+import io.hcp.testbed.engine.Scenario;
+import io.hcp.testbed.engine.Seeds;
+import io.hcp.testbed.engine.Story;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+/** All the histories of which each build tries some. */
+@EndToEnd(
+        name = "engine-histories",
+        method =
+                "On the in-memory machine, kills the JVM at each write, injects each fault into each call, and runs random histories")
+class HistoriesE2E {
+    private static final int WITH_CRASHES = 500;
+    private static final int WITH_FAULTS = 60;
+
+    @Test
+    void apply_killedAtEachWrite_endsAsIfItWereNot(TestReporter reporter) {
+        List<CrashTrial> trials = Scenario.all()
+                .flatMap(scenario -> CrashTrial.of(scenario).stream())
+                .toList();
+        trials.forEach(CrashTrial::run);
+        Figure.publish(reporter, trials.size() + " crashes at each write");
+    }
+
+    @Test
+    void apply_eachCallGoesWrong_endsAsIfItDidNot(TestReporter reporter) {
+        List<FaultTrial> trials = FaultTrial.scenarios()
+                .flatMap(scenario -> FaultTrial.of(scenario).stream())
+                .toList();
+        trials.forEach(FaultTrial::run);
+        Figure.publish(reporter, trials.size() + " faults");
+    }
+
+    @Test
+    void stories_random_endAsTheModel(TestReporter reporter) {
+        long seed = Seeds.print(HistoriesE2E.class);
+        int crashes = Story.tellWithCrashes(seed, WITH_CRASHES);
+        Story.tellWithFaults(seed, WITH_FAULTS);
+        Figure.publish(reporter, (WITH_CRASHES + WITH_FAULTS) + " random stories with " + crashes + " JVMs killed");
+    }
+
+    @Test
+    void thawed_frozenAtEachWrite_changesNothing() throws Exception {
+        FrozenEngineTest.freezeAtAllWrites();
+    }
+
+    @Test
+    void cancel_atEachCallAndInEachPause_canBeGoneOnWith() {
+        for (CancelTest.Work work : CancelTest.Work.values()) {
+            CancelTest.cancelAtCalls(work, 1);
+            CancelTest.cancelInPauses(work, 1);
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.hcp.e2e.nightly.soak;
+
+import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.KubernetesBackend;
+import io.hcp.datastore.etcd.GrpcEtcdConnector;
+import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** A JVM that maintains a namespace until its input ends. It also runs with the first version, so it uses only the API of that. */
+final class SoakProcess {
+    private SoakProcess() {}
+
+    /** Arguments: file of the kubeconfig, namespace. */
+    public static void main(String[] arguments) throws IOException {
+        Config config = Config.fromKubeconfig(Files.readString(Path.of(arguments[0])));
+        try (KubernetesClient client =
+                        new KubernetesClientBuilder().withConfig(config).build();
+                HostedControlPlanes hcp = HostedControlPlanes.on(KubernetesBackend.using(client)
+                        .inNamespace(arguments[1])
+                        .etcd(new GrpcEtcdConnector())
+                        .postgresql(new JdbcPostgresqlConnector()))) {
+            hcp.maintain();
+            int unused = System.in.read();
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package io.hcp.e2e.nodeloss;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.Condition;
+import io.hcp.api.ControlPlane;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.KubernetesBackend;
+import io.hcp.datastore.etcd.GrpcEtcdConnector;
+import io.hcp.e2e.load.TenantAccess;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.pods.SharedCluster;
+import io.hcp.e2e.support.pods.Tenants;
+import io.hcp.testbed.BulkyObjects;
+import io.hcp.testbed.Programs;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@EndToEnd(
+        name = "etcd-full",
+        method = "Fills a dedicated etcd, and recovers by deleting objects and by raising the quota")
+class EtcdFullE2E {
+    private static final String NAMESPACE = "tenants";
+    private static final int MEMBERS = 3;
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final TenantControlPlane TENANT = TenantControlPlane.builder()
+            .name("acme")
+            .kubernetesVersion(Programs.KUBERNETES_VERSION)
+            .dataStore(d -> d.etcd(e -> e.members(MEMBERS).quotaBackendBytes("64Mi")))
+            .build();
+
+    @RegisterExtension
+    static final SharedCluster UNDER = SharedCluster.create();
+
+    /** Somebody who reads ten times a second all the while. */
+    private static final class Reader implements AutoCloseable {
+        private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+        private final AtomicInteger answered = new AtomicInteger();
+        private final AtomicInteger failed = new AtomicInteger();
+
+        Reader(TenantAccess access) {
+            var unused = clock.scheduleWithFixedDelay(
+                    () -> {
+                        try {
+                            String answer = access.get("/api/v1/namespaces/default");
+                            assertThat(answer).isNotEmpty();
+                            answered.incrementAndGet();
+                        } catch (IOException e) {
+                            System.out.println("  not read: " + e.getMessage());
+                            failed.incrementAndGet();
+                        }
+                    },
+                    0,
+                    100,
+                    TimeUnit.MILLISECONDS);
+        }
+
+        @Override
+        public void close() {
+            clock.shutdownNow();
+        }
+    }
+
+    @Test
+    void etcdIsFull(TestReporter reporter) {
+        KubernetesClient client = UNDER.cluster().client();
+        Tenants.createNamespace(client, NAMESPACE);
+        try (HostedControlPlanes hcp = HostedControlPlanes.on(
+                KubernetesBackend.using(client).inNamespace(NAMESPACE).etcd(new GrpcEtcdConnector()))) {
+            hcp.install();
+            ControlPlane tenant = hcp.apply(TENANT).awaitReady(LIMIT);
+            try (BulkyObjects bulky = new BulkyObjects(tenant);
+                    Reader reader = new Reader(TenantAccess.of(tenant))) {
+                fill(hcp, bulky);
+                int objects = bulky.created();
+
+                bulky.delete();
+                long begun = System.nanoTime();
+                looked(hcp, "HasSpace");
+                bulky.create("after-deletions");
+                double relieved = (System.nanoTime() - begun) / 1e9;
+
+                fill(hcp, bulky);
+                begun = System.nanoTime();
+                hcp.apply(TENANT.withDataStore(d -> d.etcd(e -> e.quotaBackendBytes("128Mi"))))
+                        .awaitReady(LIMIT);
+                bulky.create("after-the-quota-was-raised");
+                double raised = (System.nanoTime() - begun) / 1e9;
+                Figure.publish(
+                        reporter,
+                        String.format(
+                                Locale.ROOT,
+                                "3 members of 64 MiB were full after %d objects, and told; they took writes again %.0f s after these were"
+                                        + " deleted; full once more, %.0f s after 128 MiB were applied; %d of %d reads failed",
+                                objects,
+                                relieved,
+                                raised,
+                                reader.failed.get(),
+                                reader.failed.get() + reader.answered.get()));
+                assertThat(reader.failed.get()).isZero();
+            }
+            hcp.delete(TENANT.name()).await(LIMIT);
+        }
+    }
+
+    /** As long as there is something to forget, room is made, and more can be stored. */
+    private static void fill(HostedControlPlanes hcp, BulkyObjects bulky) {
+        await().atMost(LIMIT).until(() -> {
+            System.out.println("  create: " + bulky.fill().replaceAll("Received status.*", ""));
+            hcp.reconcile(TENANT.name()).await(LIMIT);
+            return told(hcp).filter(told -> told.reason().equals("NoSpace")).isPresent();
+        });
+        System.out.println("  " + told(hcp).orElseThrow().message());
+    }
+
+    private static Optional<Condition> told(HostedControlPlanes hcp) {
+        return hcp.get(TENANT.name()).orElseThrow().status().condition(Condition.DATASTORE_HAS_SPACE);
+    }
+
+    /** Looks at the tenant as a maintainer does each minute once there is little space. */
+    private static void looked(HostedControlPlanes hcp, String reason) {
+        Condition told = await().atMost(LIMIT)
+                .pollInterval(Duration.ofSeconds(5))
+                .until(
+                        () -> {
+                            hcp.reconcile(TENANT.name()).await(LIMIT);
+                            return told(hcp);
+                        },
+                        condition -> condition
+                                .filter(found -> found.reason().equals(reason))
+                                .isPresent())
+                .orElseThrow();
+        System.out.println("  " + told.reason() + ": " + told.message());
+    }
+}

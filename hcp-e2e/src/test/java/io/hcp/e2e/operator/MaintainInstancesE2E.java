@@ -1,0 +1,354 @@
+package io.hcp.e2e.operator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.e2e.operator.Mischief.Drift;
+import io.hcp.e2e.runner.Bounds;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.operator.Instance;
+import io.hcp.testbed.Jvm;
+import io.hcp.testbed.cluster.NamespaceSecrets;
+import io.hcp.testbed.cluster.UnderApi;
+import io.hcp.testbed.engine.Seeds;
+import io.hcp.testbed.local.RealStore;
+import io.hcp.testbed.maintain.EarlierLibrary;
+import io.hcp.testbed.maintain.MaintainingProcess;
+import io.hcp.testbed.maintain.Plain;
+import io.hcp.testbed.maintain.StandInNode;
+import io.hcp.testbed.postgresql.PostgresServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * JVMs that look after the same tenants on a real API server with real controllers and a real scheduler. Nodes, and the API
+ * servers in pods, are stand-ins.
+ */
+@EndToEnd(
+        name = "maintain-instances",
+        method =
+                "Stops and kills instances that share tenants, one of them an earlier version, on a real API server without kubelets")
+@TestMethodOrder(MethodOrderer.MethodName.class)
+class MaintainInstancesE2E {
+    private static final String NAMESPACE = "maintained";
+    private static final int TENANTS = 12;
+    private static final int OLD_TENANTS = 4;
+    private static final Duration READY = Duration.ofMinutes(5);
+    private static final Duration STOPPED = Duration.ofSeconds(60);
+    private static final Duration TAKEOVER = Bounds.seconds("maintain-instances.max-takeover-seconds");
+    private static final Duration REST = Duration.ofSeconds(60);
+
+    /** A status is written 5 s after a change at the latest. */
+    private static final Duration NOTED = Duration.ofSeconds(10);
+
+    private static final Duration CALM = Duration.ofMinutes(2);
+    private static final Duration DISTURBED = Duration.ofMinutes(3);
+    private static final List<String> AGENTS = List.of("one", "other", "earlier", "later");
+
+    private static UnderApi under;
+    private static StandInNode node;
+    private static Plain plain;
+    private static Path kubeconfig;
+    private static KubernetesClient library;
+
+    private final List<String> figures = new ArrayList<>();
+
+    @BeforeAll
+    static void start() throws IOException {
+        under = new UnderApi(AuditedWrite.policy(NAMESPACE));
+        plain = new Plain(under.client(), NAMESPACE);
+        plain.createNamespace();
+        library = under.client("library");
+        try (HostedControlPlanes hcp = HostedControlPlanes.on(
+                io.hcp.core.KubernetesBackend.using(library).inNamespace(NAMESPACE))) {
+            hcp.install();
+        }
+        node = new StandInNode(under.client("stand-in"), NAMESPACE);
+        kubeconfig = Files.writeString(Files.createTempFile("hcp-", ".kubeconfig"), under.kubeconfig());
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        node.close();
+        library.close();
+        under.close();
+        Files.delete(kubeconfig);
+    }
+
+    private static void tell(String what) {
+        System.out.println("  " + what);
+    }
+
+    private static Instance instance(String name, String classPath) {
+        return Instance.start(classPath, kubeconfig, NAMESPACE, name);
+    }
+
+    private static Repairs repairs() {
+        return new Repairs(AuditedWrite.all(under.auditLog()), AGENTS);
+    }
+
+    private static List<String> names(String start, int count) {
+        return IntStream.range(0, count).mapToObj(i -> start + i).toList();
+    }
+
+    private static void awaitAll(Duration limit, BooleanSupplier condition) {
+        await().pollInterval(Duration.ofMillis(500)).atMost(limit).until(condition::getAsBoolean);
+    }
+
+    private static void create(List<String> tenants) {
+        long begun = System.nanoTime();
+        tenants.forEach(tenant -> plain.write(tenant, 1));
+        awaitAll(READY, () -> tenants.stream().allMatch(plain::isReady));
+        tell("%d tenants are ready after %.0f s".formatted(tenants.size(), (System.nanoTime() - begun) / 1e9));
+    }
+
+    /** Lets time pass in which something is to happen, or not. */
+    private static void pass(Duration duration) {
+        Instant end = Instant.now().plus(duration);
+        await().pollInterval(Duration.ofSeconds(1))
+                .atMost(duration.plusMinutes(1))
+                .until(() -> Instant.now().isAfter(end));
+    }
+
+    @Test
+    void maintain_oneStoppedAndOneKilled_everyTenantIsMendedOnceByOne(TestReporter reporter) {
+        long seed = Seeds.print(MaintainInstancesE2E.class);
+        List<String> tenants = names("t", TENANTS);
+        try (Instance one = instance("one", Jvm.classPath());
+                Instance other = instance("other", Jvm.classPath())) {
+            create(tenants);
+            try (Mischief mischief = new Mischief(plain, tenants, new Random(seed))) {
+                story(tenants, mischief, one, other);
+            }
+        }
+        Figure.publish(reporter, String.join(", ", figures));
+    }
+
+    /** Waits until something of each tenant was damaged and mended twice since a moment. */
+    private static void awaitRepairs(List<String> tenants, Mischief mischief, Instant since) {
+        awaitAll(
+                READY,
+                () -> tenants.stream()
+                        .allMatch(tenant -> mischief.drifts().stream()
+                                        .filter(drift -> drift.tenant().equals(tenant)
+                                                && drift.at().isAfter(since))
+                                        .count()
+                                >= 2));
+    }
+
+    private void story(List<String> tenants, Mischief mischief, Instance one, Instance other) {
+        Instant begun = Instant.now();
+        awaitRepairs(tenants, mischief, begun);
+        Map<String, Set<String>> shares = phase("both run", mischief, begun);
+        assertThat(shares.values()).contains(Set.of("one"), Set.of("other"));
+
+        Instant stopped = Instant.now();
+        one.signal("STOP");
+        takeOver("the one that was stopped", mischief, stopped, Repairs.owned(shares, "one"));
+        pass(Duration.between(Instant.now(), stopped.plus(STOPPED)));
+        assertThat(phase("one is stopped", mischief, stopped.plus(TAKEOVER)).values())
+                .containsOnly(Set.of("other"));
+        one.signal("CONT");
+        pass(TAKEOVER);
+        Instant back = Instant.now();
+        awaitRepairs(tenants, mischief, back);
+        assertThat(phase("it goes on", mischief, back)).isEqualTo(shares);
+
+        Instant killed = Instant.now();
+        other.signal("KILL");
+        takeOver("the one that was killed", mischief, killed, Repairs.owned(shares, "other"));
+        awaitRepairs(tenants, mischief, killed.plus(TAKEOVER));
+        assertThat(phase("the other is killed", mischief, killed.plus(TAKEOVER)).values())
+                .containsOnly(Set.of("one"));
+        mischief.end();
+        awaitAll(READY, () -> mischief.damaged().isEmpty());
+        judge(tenants, mischief.drifts(), begun);
+        rest();
+    }
+
+    /** Who mended what since then: each tenant one instance. */
+    private static Map<String, Set<String>> phase(String what, Mischief mischief, Instant since) {
+        List<Drift> all = mischief.drifts();
+        List<Drift> some =
+                all.stream().filter(drift -> drift.at().isAfter(since)).toList();
+        Map<String, Set<String>> owners = repairs().owners(some, all);
+        tell("%s: %d drifts, mended by %s"
+                .formatted(
+                        what, some.size(), owners.values().stream().distinct().toList()));
+        assertThat(owners.values()).as(owners.toString()).allMatch(instances -> instances.size() == 1);
+        return owners;
+    }
+
+    /** From the signal to the repair of what was damaged right after it. */
+    private void takeOver(String what, Mischief mischief, Instant signal, List<String> share) {
+        List<String> damaged = mischief.now(share);
+        Instant begun = Instant.now();
+        awaitAll(READY, () -> mischief.damaged().stream().noneMatch(share::contains));
+        List<Drift> first = mischief.drifts().stream()
+                .filter(drift -> share.contains(drift.tenant())
+                        && drift.mended().isAfter(signal)
+                        && !drift.at().isAfter(begun)) // the next ones are damaged when these are mended
+                .toList();
+        double rest = Repairs.longest(first, signal, drift -> damaged.contains(drift.tenant()));
+        double work = Repairs.longest(first, signal, drift -> !damaged.contains(drift.tenant()));
+        tell(String.format(
+                Locale.ROOT,
+                "%s had %d tenants; the other has mended after %.1f s those at rest, after %.1f s the %d it was at"
+                        + " work with",
+                what,
+                share.size(),
+                rest,
+                work,
+                share.size() - damaged.size()));
+        figures.add(String.format(Locale.ROOT, "takeover of %s within %.1f s", what, Math.max(rest, work)));
+        assertThat(rest).isLessThanOrEqualTo((double) TAKEOVER.toSeconds());
+        assertThat(work).isLessThanOrEqualTo((double) TAKEOVER.toSeconds());
+    }
+
+    private void judge(List<String> tenants, List<Drift> drifts, Instant begun) {
+        Repairs repairs = repairs();
+        List<String> notOnce = repairs.notOnce(drifts);
+        notOnce.forEach(MaintainInstancesE2E::tell);
+        List<AuditedWrite> besides = repairs.besides(drifts, begun, Instant.now());
+        besides.forEach(write -> tell(write.toString()));
+        tell("%d drifts were mended, %d of them not by exactly one write; %d other writes"
+                .formatted(drifts.size(), notOnce.size(), besides.size()));
+        figures.add(drifts.size() + " drifts mended once each");
+        assertThat(notOnce).isEmpty();
+        assertThat(besides).isEmpty();
+        tenants.forEach(tenant -> assertThat(repairs.creations("secrets/" + tenant + "-ca"))
+                .as(tenant)
+                .isEqualTo(1));
+    }
+
+    private static void rest() {
+        pass(TAKEOVER);
+        SortedMap<String, String> before = plain.versions();
+        Instant begun = Instant.now();
+        pass(REST);
+        assertThat(plain.versions()).isEqualTo(before);
+        assertThat(repairs().between(begun, Instant.now())).isEmpty();
+        tell("at rest for %d s: the versions of %d objects did not move".formatted(REST.toSeconds(), before.size()));
+    }
+
+    @Test
+    void maintain_twoVersions_undoNothingOfEachOther(TestReporter reporter, @TempDir Path directory) {
+        String commit = EarlierLibrary.commit();
+        tell("the earlier library is " + EarlierLibrary.subject(commit));
+        List<String> own = names("old", OLD_TENANTS);
+        List<String> tenants = Stream.concat(own.stream(), Stream.of("old-shared", "old-postgresql"))
+                .toList();
+        String classPath = EarlierLibrary.with(MaintainingProcess.class, EarlierLibrary.classPath(commit), directory);
+        NamespaceSecrets secrets = new NamespaceSecrets(plain.client(), NAMESPACE);
+        try (RealStore etcd = new RealStore(secrets);
+                PostgresServer postgresql = new PostgresServer();
+                Instance earlier = instance("earlier", classPath)) {
+            plain.write(etcd.describe());
+            plain.write(postgresql.describe(secrets));
+            plain.writeSharing("old-shared", RealStore.NAME);
+            plain.writeSharing("old-postgresql", PostgresServer.NAME);
+            plain.write(tenants.get(0), 1, 3);
+            create(own.subList(1, OLD_TENANTS));
+            awaitAll(READY, () -> tenants.stream().allMatch(plain::isReady));
+            etcd.store(plain.tenantId("old-shared"));
+            postgresql.store(plain.tenantId("old-postgresql"));
+            tenants.forEach(tenant -> assertThat(repairs().writes().stream()
+                            .filter(write -> write.object().equals("secrets/" + tenant + "-ca"))
+                            .map(AuditedWrite::agent))
+                    .containsOnly("earlier"));
+            planned(tenants);
+            SortedMap<String, String> pods = plain.pods();
+            try (Instance later = instance("later", Jvm.classPath())) {
+                List<Instance> both = List.of(earlier, later);
+                both.forEach(instance -> instance.reconcile(tenants)); // each may note in the status what it knows
+                pass(NOTED);
+                Instant begun = Instant.now();
+                calm(tenants, both);
+                disturbed(tenants, both);
+                checks(begun);
+            }
+            assertThat(plain.pods()).isEqualTo(pods);
+        }
+        Figure.publish(reporter, String.join(", ", figures));
+    }
+
+    private static void planned(List<String> tenants) {
+        try (KubernetesClient beside = under.client("stand-in");
+                HostedControlPlanes hcp = MaintainingProcess.library(library, beside, NAMESPACE)) {
+            tenants.forEach(tenant -> assertThat(hcp.plan(tenant).isEmpty())
+                    .as(hcp.plan(tenant).toString())
+                    .isTrue());
+        }
+        tell("the plans of " + tenants.size() + " tenants that the earlier library made are empty");
+    }
+
+    /** Has each instance look at all tenants again and again; returns how many looks that were. */
+    private static int look(List<String> tenants, List<Instance> instances, Duration duration) {
+        Instant end = Instant.now().plus(duration);
+        int looks = 0;
+        while (Instant.now().isBefore(end)) {
+            instances.forEach(instance -> instance.reconcile(tenants));
+            looks += instances.size() * tenants.size();
+        }
+        return looks;
+    }
+
+    private void calm(List<String> tenants, List<Instance> both) {
+        SortedMap<String, String> before = plain.versions();
+        Instant begun = Instant.now();
+        int looks = look(tenants, both, CALM);
+        List<AuditedWrite> writes = repairs().between(begun, Instant.now()).stream()
+                .filter(write -> !write.object().startsWith("datastores/")) // which note when they were looked at
+                .toList();
+        writes.forEach(write -> tell(write.toString()));
+        tell("%d looks of both versions at %d tenants: %d writes".formatted(looks, tenants.size(), writes.size()));
+        figures.add(looks + " looks of two versions, " + writes.size() + " writes");
+        assertThat(writes).isEmpty();
+        assertThat(plain.versions()).isEqualTo(before);
+    }
+
+    /** One of them looks at each datastore every ten minutes, and neither writes over what the other found. */
+    private static void checks(Instant begun) {
+        Map<String, Long> writes = repairs().between(begun, Instant.now()).stream()
+                .filter(write -> write.object().startsWith("datastores/"))
+                .collect(Collectors.groupingBy(AuditedWrite::object, Collectors.counting()));
+        tell("writes to datastores: " + writes);
+        assertThat(writes.values()).allMatch(count -> count <= 2);
+    }
+
+    /** Either may mend what somebody damages, and then the other leaves it as it is. */
+    private void disturbed(List<String> tenants, List<Instance> both) {
+        Instant begun = Instant.now();
+        try (Mischief mischief = new Mischief(plain, tenants, new Random(Seeds.print(MaintainInstancesE2E.class)))) {
+            int looks = look(tenants, both, DISTURBED);
+            mischief.end();
+            awaitAll(READY, () -> mischief.damaged().isEmpty());
+            tell(looks + " looks of both versions while somebody damaged objects");
+            judge(tenants, mischief.drifts(), begun);
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** Tenants in PostgreSQL. */
+@NullMarked
+package io.hcp.e2e.postgresql;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,128 @@
+package io.hcp.e2e.runner;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/**
+ * Computes a digest of what the result of a scenario depends on: the main sources and POMs of all modules, the chart, the
+ * scenario's bounds, and its test code with the fixtures and resources that this code names.
+ */
+final class Inputs {
+    private static final Pattern PRODUCT =
+            Pattern.compile("pom\\.xml|hcp-(?!e2e/).*(/pom\\.xml|/src/main/.*)|hcp-operator/chart/.*");
+    private static final Pattern TEST_CODE = Pattern.compile("hcp-(e2e|testbed)/src/test/java/(?!.*/runner/).*\\.java");
+    private static final Pattern IMPORT =
+            Pattern.compile("(?m)^import (?:static )?(io\\.hcp\\.[a-z0-9.]+\\.[A-Z]\\w*)");
+    private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z]\\w+");
+
+    private final Path top;
+    private final SortedSet<String> files = new TreeSet<>();
+    private final Map<String, String> sourceByClass = new HashMap<>();
+    private final Map<String, List<String>> references = new HashMap<>();
+    private final byte[] product;
+
+    Inputs(Path top) {
+        this.top = top;
+        findFiles();
+        files.stream().filter(TEST_CODE.asMatchPredicate()).forEach(file -> sourceByClass.put(className(file), file));
+        product =
+                hash(files.stream().filter(PRODUCT.asMatchPredicate()).toList()).digest();
+    }
+
+    String digest(ScenarioClass scenario) {
+        return digest(scenario.type().getName(), Bounds.ofScenario(scenario.name()));
+    }
+
+    String digest(String scenarioClass, List<String> bounds) {
+        SortedSet<String> used = new TreeSet<>();
+        Deque<String> pending = new ArrayDeque<>(List.of(scenarioClass));
+        while (!pending.isEmpty()) {
+            String file = sourceByClass.get(pending.pop());
+            if (file != null && used.add(file)) {
+                pending.addAll(references.computeIfAbsent(file, this::referencedClasses));
+            }
+        }
+        String resources =
+                "hcp-e2e/src/test/resources/" + packageOf(scenarioClass).replace('.', '/');
+        files.stream().filter(file -> file.startsWith(resources)).forEach(used::add);
+        MessageDigest digest = hash(used);
+        digest.update(product);
+        digest.update(bounds.toString().getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(digest.digest(), 0, 8);
+    }
+
+    /** Returns the imports of a source file, and each capitalized word as a class of the same package. */
+    private List<String> referencedClasses(String file) {
+        String source = Checkout.read(top.resolve(file));
+        List<String> classes = new ArrayList<>();
+        IMPORT.matcher(source).results().forEach(found -> classes.add(found.group(1)));
+        String prefix = packageOf(className(file));
+        TYPE_NAME.matcher(source).results().forEach(found -> classes.add(prefix + found.group()));
+        return classes;
+    }
+
+    private static String className(String file) {
+        return file.replaceFirst(".*/src/test/java/(.*)\\.java", "$1").replace('/', '.');
+    }
+
+    private static String packageOf(String className) {
+        return className.substring(0, className.lastIndexOf('.') + 1);
+    }
+
+    private MessageDigest hash(Collection<String> paths) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            for (String path : paths) {
+                digest.update((path + "\0").getBytes(StandardCharsets.UTF_8));
+                digest.update(Files.readAllBytes(top.resolve(path)));
+            }
+            return digest;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private void findFiles() {
+        try {
+            Files.walkFileTree(top, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                    boolean skipped = Set.of("target", ".git").contains(String.valueOf(directory.getFileName()));
+                    return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    if (!String.valueOf(file.getFileName()).startsWith(".")) {
+                        files.add(top.relativize(file).toString());
+                    }
+                    return FileVisitResult.CONTINUE;
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

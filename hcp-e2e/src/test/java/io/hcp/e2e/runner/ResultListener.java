@@ -1,0 +1,82 @@
+package io.hcp.e2e.runner;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/** Prints each test of a scenario as it ends, and collects figures and problems. */
+final class ResultListener implements TestExecutionListener {
+    private static final int MAX_MESSAGE_LENGTH = 200;
+
+    private final List<String> figures = new ArrayList<>();
+    private final List<String> failures = new ArrayList<>();
+    private final List<String> missedGoals = new ArrayList<>();
+    private int passed;
+    private int skipped;
+
+    @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
+        skipped++;
+        System.out.println("  skipped  " + test.getDisplayName() + ": " + reason);
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        switch (result.getStatus()) {
+            case ABORTED -> executionSkipped(test, summary(result.getThrowable().orElseThrow()));
+            case FAILED -> {
+                Throwable failure = result.getThrowable().orElseThrow();
+                failures.add(
+                        "Failed: `" + test.getDisplayName().replaceFirst("\\(.*\\)$", "") + "`: " + summary(failure));
+                System.out.println("  failed   " + test.getDisplayName());
+                failure.printStackTrace(System.out);
+            }
+            case SUCCESSFUL -> {
+                if (test.isTest()) {
+                    passed++;
+                    System.out.println("  passed   " + test.getDisplayName());
+                }
+            }
+        }
+    }
+
+    @Override
+    public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+        Optional.ofNullable(entry.getKeyValuePairs().get(Figure.FIGURE)).ifPresent(figures::add);
+        Optional.ofNullable(entry.getKeyValuePairs().get(Figure.MISSED_GOAL)).ifPresent(missedGoals::add);
+    }
+
+    /** Returns the outcome, or nothing if tests were skipped: an incomplete run is no result. */
+    Optional<Result.Outcome> outcome() {
+        if (!failures.isEmpty()) {
+            return Optional.of(Result.Outcome.FAILED);
+        }
+        if (skipped > 0 || passed == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(missedGoals.isEmpty() ? Result.Outcome.PASSED : Result.Outcome.MISSED_GOAL);
+    }
+
+    List<String> figures() {
+        return List.copyOf(figures);
+    }
+
+    List<String> problems() {
+        return Stream.concat(failures.stream(), missedGoals.stream()).toList();
+    }
+
+    /** Returns the start of the message on one line, without the directories of this machine. */
+    private static String summary(Throwable failure) {
+        String message = String.valueOf(failure.getMessage() == null ? failure : failure.getMessage())
+                .replace(Checkout.TOP + "/", "")
+                .replace(System.getProperty("user.home") + "/", "~/")
+                .replaceAll("[\\s<>`]+", " ")
+                .strip();
+        return message.length() > MAX_MESSAGE_LENGTH ? message.substring(0, MAX_MESSAGE_LENGTH) + "..." : message;
+    }
+}

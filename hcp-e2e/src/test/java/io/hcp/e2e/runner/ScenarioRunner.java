@@ -1,0 +1,94 @@
+package io.hcp.e2e.runner;
+
+import com.sun.management.OperatingSystemMXBean;
+import io.hcp.e2e.support.pods.SharedCluster;
+import io.hcp.testbed.Jvm;
+import io.hcp.testbed.Programs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Runs scenarios one at a time, and records the result of each as soon as it ends. */
+final class ScenarioRunner {
+    private static final String ISOLATED = "hcp.isolated";
+
+    private final String commit = Checkout.commit();
+
+    /** Returns false if the scenario failed or could not run. A missed goal is recorded, but is no failure. */
+    boolean run(ScenarioClass scenario, String inputs) {
+        if (!scenario.sharesCluster()) {
+            SharedCluster.stop();
+        }
+        if (scenario.isolated() && !Boolean.getBoolean(ISOLATED)) {
+            return runIsolated(scenario);
+        }
+        System.out.println("== " + scenario.suite().id() + "/" + scenario.name() + ": " + scenario.method());
+        long start = System.nanoTime();
+        ResultListener listener = new ResultListener();
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(DiscoverySelectors.selectClass(scenario.type()))
+                                .build(),
+                        listener);
+        long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - start).toSeconds());
+        Optional<Result.Outcome> outcome = listener.outcome();
+        String date = LocalDate.now(ZoneOffset.UTC).toString();
+        outcome.map(known -> new Result(
+                        known, commit, inputs, date, hardware(), seconds, listener.figures(), listener.problems()))
+                .ifPresent(result -> result.save(scenario.name()));
+        System.out.printf(
+                "E2E %s %s in %d s: %s%n",
+                scenario.name(),
+                outcome.map(Enum::name).orElse("NOT_RUN"),
+                seconds,
+                String.join(
+                        "; ",
+                        Stream.concat(listener.figures().stream(), listener.problems().stream())
+                                .toList()));
+        boolean passed = outcome.isPresent() && outcome.get() != Result.Outcome.FAILED;
+        if (!passed) {
+            SharedCluster.stop(); // the next scenario must not inherit what this one left
+        }
+        return passed;
+    }
+
+    private static boolean runIsolated(ScenarioClass scenario) {
+        // The child process has no network to download these.
+        Stream.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
+                .forEach(Programs::provide);
+        List<String> command = new ArrayList<>(List.of("unshare", "--net", "--map-root-user", "sh", "-c"));
+        command.addAll(
+                List.of("ip link set lo up && exec \"$@\"", "sh", System.getProperty("java.home") + "/bin/java"));
+        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        command.addAll(List.of("-D" + ISOLATED + "=true", "-Duser.home=" + System.getProperty("user.home")));
+        command.addAll(List.of("-cp", Jvm.classPath(), Main.class.getName(), scenario.name()));
+        try {
+            return new ProcessBuilder(command)
+                            .inheritIO()
+                            .start()
+                            .onExit()
+                            .join()
+                            .exitValue()
+                    == 0;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String hardware() {
+        var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+        return "%d cores, %d GiB"
+                .formatted(machine.getAvailableProcessors(), Math.round(machine.getTotalMemorySize() / 0x1p30));
+    }
+}

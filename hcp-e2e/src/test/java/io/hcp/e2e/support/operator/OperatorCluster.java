@@ -1,0 +1,56 @@
+package io.hcp.e2e.support.operator;
+
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.AuditLevel;
+import io.hcp.api.model.AuditPolicy;
+import io.hcp.api.model.AuditStage;
+import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.Prerequisite;
+import io.hcp.testbed.operator.Terminal;
+import io.hcp.testbed.under.UnderCluster;
+import io.hcp.testbed.under.image.DebianImage;
+import io.hcp.testbed.under.image.Image;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** A cluster with nodes that has the operator's image, and logs its requests. */
+public final class OperatorCluster {
+    static final String USER = "system:serviceaccount:hcp-system:hcp-operator";
+    public static final String EARLIER_MINOR = "1.35.4";
+
+    private OperatorCluster() {}
+
+    public static AuditPolicy requests() {
+        return AuditPolicy.builder()
+                .addOmitStages(AuditStage.REQUEST_RECEIVED)
+                .addRule(rule -> rule.level(AuditLevel.METADATA).addUser(USER))
+                .build();
+    }
+
+    public static UnderCluster start(int nodes, List<Image> images) {
+        Prerequisite.needs(UnderCluster.obstacle().map(HcpException::getMessage));
+        Image base = DebianImage.provide(
+                "java:17", "java-17", "openjdk-17-jre-headless", "--essential-hook='mkdir -p $1/usr/share/man/man1'");
+        UnderCluster cluster = UnderCluster.start(
+                options -> options.nodes(nodes).images(images).auditPolicy(requests()));
+        try {
+            cluster.importArchive(archive -> buildImage(base, archive));
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+        return cluster;
+    }
+
+    private static void buildImage(Image base, Path archive) {
+        Path baseArchive = archive.resolveSibling("base.tar");
+        base.archive(baseArchive);
+        String script = Terminal.TOP.resolve("examples/run").toString();
+        List<String> command = List.of(
+                script, "operator-image", Terminal.IMAGE, "--base=tar://" + baseArchive, "--archive=" + archive);
+        String unused =
+                CommandLine.run(Duration.ofMinutes(15), Map.of(), command).orThrow();
+    }
+}

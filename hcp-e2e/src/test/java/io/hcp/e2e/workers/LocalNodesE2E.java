@@ -1,0 +1,92 @@
+package io.hcp.e2e.workers;
+
+import static io.hcp.e2e.support.workers.TenantWithNodes.LIMIT;
+import static io.hcp.e2e.support.workers.TenantWithNodes.tell;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.hcp.api.Condition;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.LocalOptions;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.workers.TenantWithNodes;
+import io.hcp.testbed.Programs;
+import io.hcp.testbed.under.TenantWorker;
+import io.hcp.testbed.under.UnderClusterExtension;
+import io.hcp.testbed.under.host.Names;
+import io.hcp.testbed.under.image.Image;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+@EndToEnd(name = "local-nodes", method = "Joins two nodes to a local tenant, and runs `exec` through Konnectivity")
+class LocalNodesE2E {
+    private static final String VERSION = Programs.KUBERNETES_VERSION;
+
+    @RegisterExtension
+    static final UnderClusterExtension UNDER =
+            UnderClusterExtension.shared(options -> options.nodes(1).images(Image.ofAddons(VERSION)));
+
+    /** The tunnel is switched on when there are nodes already, which nobody can dial from then on. */
+    @Test
+    void machines_joinATenantOfProcesses_andAreReached(TestReporter reporter) {
+        TenantControlPlane tunnel = TenantWithNodes.described(VERSION, 1)
+                .withNetworkProfile(network -> network.address(Names.BRIDGE_ADDRESS));
+        TenantControlPlane described = tunnel.withAddons(addons -> addons.konnectivity(false));
+        HostedControlPlanes local = HostedControlPlanes.local(LocalOptions::ephemeral);
+        try (TenantWithNodes tenant =
+                new TenantWithNodes(UNDER.cluster(), local, described, UnaryOperator.identity())) {
+            tell("the tenant is at " + tenant.tenant().endpoint());
+            tenant.join(VERSION, List.of(VERSION, VERSION));
+            tell(local.plan(tunnel).toString());
+            local.apply(tunnel).awaitReady(LIMIT);
+            tenant.shutAndFill();
+            tenant.pods().assertReached();
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(tenant.kubectl()
+                                    .run("top", "nodes", "--no-headers")
+                                    .output())
+                            .contains("worker-1 ")
+                            .contains("worker-2 "));
+            Condition reachable = tenant.tenant()
+                    .status()
+                    .condition(Condition.NODES_REACHABLE)
+                    .orElseThrow();
+            tell(reachable.toString());
+            assertThat(reachable.message()).isEqualTo("2 at each of 1 servers");
+            assertThat(local.plan(tunnel).isEmpty()).isTrue();
+
+            double seconds = restarted(tenant, tunnel);
+            assertThat(tenant.workers().stream()
+                            .mapToLong(TenantWorker::dropped)
+                            .sum())
+                    .as("packets to the nodes around the tunnel")
+                    .isZero();
+            Figure.publish(
+                    reporter,
+                    String.format(
+                            Locale.ROOT,
+                            "2 nodes of %s joined, exec works; again %.1f s after all of it was restarted",
+                            tenant.tenant().endpoint(),
+                            seconds));
+        }
+    }
+
+    /** How long nobody gets through to a node, beside what the control plane itself needs to be ready. */
+    private static double restarted(TenantWithNodes tenant, TenantControlPlane described) {
+        tenant.hcp()
+                .apply(described
+                        .withNetworkProfile(network -> network.addCertSan("api.example"))
+                        .withControlPlane(
+                                plane -> plane.apiServer(server -> server.putExtraArg("max-requests-inflight", "401"))))
+                .awaitReady(LIMIT);
+        long begun = System.nanoTime();
+        await().atMost(LIMIT).untilAsserted(() -> tenant.pods().assertReached());
+        return (System.nanoTime() - begun) / 1e9;
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.hcp.testbed.proof;
-
-import org.jspecify.annotations.NullMarked;
