@@ -43,7 +43,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ApiGapE2E {
     private static final String VERSION = "spec.kubernetes.version";
     private static final List<String> UNCHANGEABLE =
-            List.of("Immutable", "NotSupportedByBackend", "AddressNotReachable");
+            List.of("Immutable", "NotSupportedByBackend", "AddressNotReachable", "ImageDigestUnused");
     private static final Duration SLACK = Bounds.seconds("api-gap.slack-seconds");
     private static final int MOST_ATTEMPTS = 3;
     private static final String LINE = "  %-72s %-71s %9s %9s  %s%n";
