@@ -13,7 +13,6 @@ import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.pods.SharedCluster;
-import io.hcp.testbed.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
                 "Adopts a recorded Kamaji tenant with two nodes under load, hands it back, adopts and confirms it. Kamaji's operator does not run; needs `HCP_KAMAJI_FILES`")
 class AdoptionE2E {
 
-    private static final String VERSION = Programs.KUBERNETES_VERSION;
     private static final Duration LIMIT = RecordedTenant.LIMIT;
 
     @RegisterExtension

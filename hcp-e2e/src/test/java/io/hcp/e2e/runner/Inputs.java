@@ -18,8 +18,8 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
@@ -36,7 +36,7 @@ final class Inputs {
     private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z]\\w+");
 
     private final Path top;
-    private final SortedSet<String> files = new TreeSet<>();
+    private final NavigableSet<String> files = new TreeSet<>();
     private final Map<String, String> sourceByClass = new HashMap<>();
     private final Map<String, List<String>> references = new HashMap<>();
     private final byte[] product;
@@ -54,7 +54,7 @@ final class Inputs {
     }
 
     String digest(String scenarioClass, List<String> bounds) {
-        SortedSet<String> used = new TreeSet<>();
+        NavigableSet<String> used = new TreeSet<>();
         Deque<String> pending = new ArrayDeque<>(List.of(scenarioClass));
         while (!pending.isEmpty()) {
             String file = sourceByClass.get(pending.pop());

@@ -1,0 +1,65 @@
+package io.hcp.e2e.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.hcp.api.ControlPlane;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.e2e.load.LoadResult.Connection;
+import io.hcp.testbed.Kubectl;
+import io.hcp.testbed.Programs;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** The suites are only as good as their client, so this shows that it notices failures, on a real API server. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the local backend needs Linux")
+class LoadIT {
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
+    private static final TenantControlPlane ACME = TenantControlPlane.builder()
+            .name("acme")
+            .kubernetesVersion(Programs.KUBERNETES_VERSION)
+            .build();
+
+    private static Load start(ControlPlane tenant) {
+        return Load.start(
+                TenantAccess.of(tenant),
+                options -> options.writeEvery(2).watches(2).timeout(PATIENCE));
+    }
+
+    @Test
+    void load_onARealApiServer_reportsLostWritesAndFailuresAndNothingElse() {
+        try (HostedControlPlanes hcp = HostedControlPlanes.local(options -> options.ephemeral())) {
+            ControlPlane tenant = hcp.apply(ACME).awaitReady(PATIENCE);
+            try (Load load = start(tenant);
+                    Kubectl kubectl = new Kubectl(tenant.kubeconfig(request -> request.user("tester")))) {
+                load.awaitWrites(10);
+                load.switchTo(TenantAccess.of(tenant));
+                load.awaitWrites(10);
+                LoadResult healthy = load.stop();
+
+                assertThat(healthy.failures()).isEmpty();
+                assertThat(Connection.values())
+                        .allMatch(kind -> healthy.on(kind).requests() > 0);
+                assertThat(load.watchFailures()).isEmpty();
+                load.assertNothingLost();
+
+                kubectl.run("delete", "configmaps", "--selector=load").orThrow();
+                assertThatThrownBy(load::assertNothingLost).hasMessageContaining("writes that are not stored");
+            }
+            try (Load load = start(tenant)) {
+                load.awaitWrites(2);
+                hcp.delete("acme").await(PATIENCE);
+
+                await().atMost(PATIENCE).until(() -> !load.watchFailures().isEmpty());
+                for (Connection kind : Connection.values()) {
+                    await().atMost(PATIENCE)
+                            .until(() -> !load.take().on(kind).failures().isEmpty());
+                }
+            }
+        }
+    }
+}
