@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.HostedControlPlanes;
-import io.hcp.core.internal.cluster.resource.OperatorRoles;
-import io.hcp.core.internal.threads.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
@@ -56,7 +54,7 @@ public final class Main {
             Operator operator = Operator.start(client(), options);
             // Hands the tenants to other instances at once.
             Runtime.getRuntime()
-                    .addShutdownHook(DaemonThreads.named("hcp-shutdown-").newThread(operator::close));
+                    .addShutdownHook(OperatorThreads.named("hcp-shutdown-").newThread(operator::close));
             new CountDownLatch(1).await();
         }
         if (command.equals("recover")) {
@@ -93,7 +91,7 @@ public final class Main {
 
     private static KubernetesClient client() {
         Config config = Config.autoConfigure(null);
-        config.setUserAgent(OperatorRoles.NAME);
+        config.setUserAgent(Operator.NAME);
         return new KubernetesClientBuilder().withConfig(config).build();
     }
 }

@@ -4,7 +4,6 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.threads.DaemonThreads;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
@@ -21,7 +20,7 @@ import java.util.function.BooleanSupplier;
 final class MetricsEndpoint implements AutoCloseable {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     /** A slow scraper must not delay the kubelet's probes. */
-    private final ExecutorService handlers = Executors.newCachedThreadPool(DaemonThreads.named("hcp-http-"));
+    private final ExecutorService handlers = Executors.newCachedThreadPool(OperatorThreads.named("hcp-http-"));
 
     private final HttpServer server;
 

@@ -6,8 +6,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.resource.OperatorRoles;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Objects;
@@ -19,9 +17,14 @@ import java.util.function.Supplier;
  * finalize the tenants. A finalizer keeps it until they are gone.
  */
 record NamespaceRights(KubernetesClient client, String namespace) {
+    /** The chart's ClusterRole with the permissions that the operator needs in a namespace with tenants. */
+    static final String CLUSTER_ROLE = "hcp-operator-tenants";
+
+    static final String API_VERSION = "hcp.io/v1alpha1";
+    static final List<String> WITH_FINALIZERS =
+            List.of("TenantControlPlane", "DataStore", "TenantKubeconfig", "TenantJoinToken");
+
     private static final String FINALIZER = "hcp.io/operator";
-    private static final List<Kind> WITH_FINALIZERS =
-            List.of(Kind.TENANT, Kind.DATA_STORE, Kind.KUBECONFIG, Kind.JOIN_TOKEN);
 
     enum State {
         GRANTED,
@@ -66,7 +69,7 @@ record NamespaceRights(KubernetesClient client, String namespace) {
                 ErrorKind.BLOCKED,
                 "the operator has no rights in namespace " + namespace,
                 "run kubectl -n %1$s create rolebinding %2$s --clusterrole=%3$s --serviceaccount=%4$s:%2$s"
-                        .formatted(namespace, OperatorRoles.NAME, OperatorRoles.TENANTS, home));
+                        .formatted(namespace, Operator.NAME, CLUSTER_ROLE, home));
     }
 
     /** Empty if the rights come from a binding of another name. */
@@ -74,12 +77,12 @@ record NamespaceRights(KubernetesClient client, String namespace) {
         return Optional.ofNullable(client.rbac()
                 .roleBindings()
                 .inNamespace(namespace)
-                .withName(OperatorRoles.NAME)
+                .withName(Operator.NAME)
                 .get());
     }
 
-    private boolean exists(Kind kind) {
-        return !client.genericKubernetesResources(kind.apiVersion(), kind.name())
+    private boolean exists(String kind) {
+        return !client.genericKubernetesResources(API_VERSION, kind)
                 .inNamespace(namespace)
                 .list(new ListOptionsBuilder().withLimit(1L).build())
                 .getItems()

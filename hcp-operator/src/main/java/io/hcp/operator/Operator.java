@@ -5,9 +5,8 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.cluster.resource.InstalledObject;
-import io.hcp.core.internal.cluster.resource.InstalledObjects;
-import io.hcp.core.internal.threads.DaemonThreads;
+import io.hcp.core.CrdStatus;
+import io.hcp.core.KubernetesBackend;
 import io.hcp.datastore.s3.S3Bucket;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /** Follows the labelled namespaces, and has each one maintained for as long as the operator has rights in it. Thread-safe. */
 final class Operator implements AutoCloseable {
+    /** The name of the operator's ServiceAccount and RoleBindings in the chart, and its user agent. */
+    static final String NAME = "hcp-operator";
+
     static final String LABEL = "hcp.io/tenants";
     private static final Logger LOG = LoggerFactory.getLogger(Operator.class);
 
@@ -34,8 +36,8 @@ final class Operator implements AutoCloseable {
     private final Map<String, ManagedNamespace> namespaces = new ConcurrentHashMap<>();
     private final Set<String> syncing = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService clock =
-            Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("hcp-operator-"));
-    private final ExecutorService workers = Executors.newCachedThreadPool(DaemonThreads.named("hcp-namespace-"));
+            Executors.newSingleThreadScheduledExecutor(OperatorThreads.named("hcp-operator-"));
+    private final ExecutorService workers = Executors.newCachedThreadPool(OperatorThreads.named("hcp-namespace-"));
 
     private Operator(KubernetesClient client, OperatorOptions options) {
         this.client = client;
@@ -59,18 +61,14 @@ final class Operator implements AutoCloseable {
 
     /** Older definitions would drop fields that this version stores. */
     private static void requireDefinitions(KubernetesClient client) {
-        for (InstalledObject wanted : InstalledObjects.definitions()) {
-            var found = client.apiextensions()
-                    .v1()
-                    .customResourceDefinitions()
-                    .withName(wanted.name())
-                    .get();
-            if (found == null
-                    || InstalledObject.revision(found.getMetadata().getAnnotations()) < InstalledObjects.REVISION) {
+        for (CrdStatus crd : KubernetesBackend.using(client).checkCrds()) {
+            if (crd.state() != CrdStatus.State.CURRENT) {
                 throw new HcpException(
                         ErrorKind.BLOCKED,
-                        "CustomResourceDefinition " + wanted.name()
-                                + (found == null ? " is missing" : " is older than this operator"),
+                        "CustomResourceDefinition " + crd.name()
+                                + (crd.state() == CrdStatus.State.MISSING
+                                        ? " is missing"
+                                        : " is older than this operator"),
                         "run kubectl apply --server-side --force-conflicts -f hcp-operator/chart/crds");
             }
         }

@@ -4,11 +4,12 @@ import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.CrdStatus;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.KubernetesBackend;
 import io.hcp.core.RecoveredTenant;
 import io.hcp.core.RecoveredTenant.Outcome;
 import io.hcp.core.TenantRecovery;
-import io.hcp.core.internal.cluster.resource.InstalledObjects;
 import io.hcp.datastore.s3.S3Bucket;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -136,14 +137,9 @@ record RecoverCommand(
                             .build())
                     .create();
         }
-        try (HostedControlPlanes hcp = HostedControlPlanes.on(ManagedNamespace.backend(client, namespace))) {
-            if (InstalledObjects.definitions().stream()
-                    .anyMatch(wanted -> client.apiextensions()
-                                    .v1()
-                                    .customResourceDefinitions()
-                                    .withName(wanted.name())
-                                    .get()
-                            == null)) {
+        KubernetesBackend backend = ManagedNamespace.backend(client, namespace);
+        try (HostedControlPlanes hcp = HostedControlPlanes.on(backend)) {
+            if (backend.checkCrds().stream().anyMatch(crd -> crd.state() == CrdStatus.State.MISSING)) {
                 hcp.install();
             }
             return recovery.run(hcp);

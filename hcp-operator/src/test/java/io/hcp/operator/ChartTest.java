@@ -2,6 +2,7 @@ package io.hcp.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.resource.InstalledObject;
 import io.hcp.core.internal.cluster.resource.InstalledObjects;
 import io.hcp.core.internal.cluster.resource.NamespacePolicy;
@@ -29,6 +30,16 @@ class ChartTest {
     @Test
     void namespacePolicy_ofTheChart_isThatOfTheLibrary() throws IOException {
         assertGenerated("chart/files/namespace-policy.yaml", NamespacePolicy.objects());
+    }
+
+    @Test
+    void names_thatTheOperatorUses_areThoseOfTheChart() {
+        assertThat(Operator.NAME).isEqualTo(OperatorRoles.NAME);
+        assertThat(NamespaceRights.CLUSTER_ROLE).isEqualTo(OperatorRoles.TENANTS);
+        assertThat(List.of(Kind.TENANT, Kind.DATA_STORE, Kind.KUBECONFIG, Kind.JOIN_TOKEN))
+                .allMatch(kind -> kind.apiVersion().equals(NamespaceRights.API_VERSION))
+                .extracting(Kind::name)
+                .isEqualTo(NamespaceRights.WITH_FINALIZERS);
     }
 
     private static void assertGenerated(String name, List<InstalledObject> objects) throws IOException {

@@ -9,11 +9,14 @@ import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.core.internal.cluster.fabric.FabricCluster;
 import io.hcp.core.internal.cluster.fabric.FabricInstallationObjects;
 import io.hcp.core.internal.cluster.install.Installer;
+import io.hcp.core.internal.cluster.resource.InstalledObject;
+import io.hcp.core.internal.cluster.resource.InstalledObjects;
 import io.hcp.core.internal.cluster.resource.NamespacePolicy;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.engine.EngineBackend;
 import io.hcp.core.internal.time.Time;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -91,6 +94,33 @@ public final class KubernetesBackend implements Backend {
      */
     public KubernetesBackend protectNamespaces() {
         return new KubernetesBackend(client, namespace, connectors, true);
+    }
+
+    /**
+     * Checks whether the under cluster has the CustomResourceDefinitions that this version needs. Use it at the start of a
+     * program that does not call {@link HostedControlPlanes#install} itself, for example because Helm installs the CRDs.
+     * It needs only the permission to get these CRDs, and changes nothing.
+     *
+     * @return the state of each CRD
+     * @throws io.hcp.api.error.HcpException with kind {@code BLOCKED} if the permission is missing, or {@code IO} if the API
+     *     server does not answer
+     */
+    public List<CrdStatus> checkCrds() {
+        FabricInstallationObjects installed = new FabricInstallationObjects(client);
+        return InstalledObjects.definitions().stream()
+                .map(crd -> new CrdStatus(
+                        crd.name(),
+                        installed
+                                .find(crd)
+                                .map(found -> crdState(found.getMetadata().getAnnotations()))
+                                .orElse(CrdStatus.State.MISSING)))
+                .toList();
+    }
+
+    private static CrdStatus.State crdState(Map<String, String> annotations) {
+        return InstalledObject.revision(annotations) < InstalledObjects.REVISION
+                ? CrdStatus.State.OUTDATED
+                : CrdStatus.State.CURRENT;
     }
 
     /** Returns the namespace of the tenants. */
