@@ -37,12 +37,7 @@ final class NodeCgroup {
                         """.formatted(hierarchy, group, system));
             }
             if (Files.exists(UNIFIED)) {
-                Shell.script("""
-                        for c in $(cat %1$s/cgroup.controllers); do
-                          echo +$c >%1$s/cgroup.subtree_control || true
-                          echo +$c >%2$s/cgroup.subtree_control || true
-                        done
-                        """.formatted(hierarchy, group));
+                new CgroupDelegation(CgroupDelegation.KERNEL, hierarchy).delegateTo(group);
             }
         }
     }
