@@ -16,6 +16,7 @@ import io.hcp.testbed.under.host.Sweeper;
 import io.hcp.testbed.under.image.Image;
 import io.hcp.testbed.under.image.ImageStore;
 import io.hcp.testbed.under.node.NodeFiles;
+import io.hcp.testbed.under.node.NodeMachine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A real Kubernetes cluster on this one machine, for tests: its control plane is one of the local backend's, its nodes
@@ -178,7 +180,7 @@ public final class UnderCluster implements AutoCloseable {
         nodePrograms.forEach(node.machine()::install);
         client().resource(node.object()).create();
         node.start();
-        imported.forEach(node::importArchive);
+        imported.forEach(node.machine()::importArchive);
         volumes.orElseThrow().create(node);
         node.awaitReady(true, NODE_LIMIT);
         if (options.enforcesNetworkPolicies()) {
@@ -188,7 +190,7 @@ public final class UnderCluster implements AutoCloseable {
     }
 
     /**
-     * Brings an image to all nodes that are switched on, and to those that are added later. The images that every run needs are better given
+     * Imports an image on all running nodes and workers, and on those that are added later. Pass images that every run needs
      * to {@link UnderClusterOptions#images}, which costs time only once.
      *
      * @param image pods find it with {@code imagePullPolicy: IfNotPresent}
@@ -205,7 +207,11 @@ public final class UnderCluster implements AutoCloseable {
     public synchronized void importArchive(Consumer<Path> build) {
         Path archive = Names.DIRECTORY.resolve("image-" + imported.size() + ".tar");
         build.accept(archive);
-        parallel.forEach(nodes.stream().filter(UnderNode::isRunning).toList(), node -> node.importArchive(archive));
+        List<NodeMachine> running = Stream.concat(
+                        nodes.stream().map(UnderNode::machine), workers.stream().map(TenantWorker::machine))
+                .filter(NodeMachine::isRunning)
+                .toList();
+        parallel.forEach(running, machine -> machine.importArchive(archive));
         imported.add(archive);
     }
 
@@ -224,6 +230,7 @@ public final class UnderCluster implements AutoCloseable {
         worker.start(Programs.provide(List.of(new Program("kubelet", kubelet), new Program("kubeadm", kubeadm)))
                 .values());
         ranges.forEach(worker::routeLoadBalancers);
+        imported.forEach(worker.machine()::importArchive);
         return worker;
     }
 

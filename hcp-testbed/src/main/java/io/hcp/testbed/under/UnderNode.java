@@ -8,7 +8,6 @@ import io.hcp.api.error.HcpException;
 import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.under.host.Names;
-import io.hcp.testbed.under.host.Shell;
 import io.hcp.testbed.under.node.NodeMachine;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -141,15 +140,6 @@ public final class UnderNode {
      */
     public CommandLine.Result exec(String... command) {
         return machine.exec(EXEC_LIMIT, List.of(command));
-    }
-
-    /** Gives its containerd an image. */
-    void importArchive(Path archive) {
-        Path file = Path.of("/var/lib/import").resolve(archive.getFileName());
-        Shell.script("install -d %1$s/lib/import && ln -f %2$s %1$s/lib/import/".formatted(directory(), archive));
-        String script =
-                "until ctr version >/dev/null 2>&1; do sleep 0.1; done; ctr --namespace k8s.io images import %1$s; rm %1$s";
-        String unused = exec("bash", "-euc", script.formatted(file)).orThrow();
     }
 
     /** {@return whether it is switched on; a frozen one is} */

@@ -23,6 +23,7 @@ import java.util.Optional;
  */
 public final class NodeMachine {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration IMPORT_LIMIT = Duration.ofMinutes(5);
 
     private final int index;
     private final String name;
@@ -140,6 +141,22 @@ public final class NodeMachine {
                 List.of("nsenter", "--target=" + firstProcess(), "--mount", "--uts", "--ipc", "--net", "--pid", "--"));
         words.addAll(command);
         return CommandLine.run(limit, Map.of(), words);
+    }
+
+    /**
+     * Imports an image into the machine's containerd, after waiting for containerd to start.
+     *
+     * @param archive an OCI or Docker archive on the same file system as {@link #directory}
+     */
+    public void importArchive(Path archive) {
+        Shell.script("install -d %1$s/lib/import && ln -f %2$s %1$s/lib/import/".formatted(directory, archive));
+        // The file appears once init.sh has made its mounts. Until then, ctr could reach a containerd of the host.
+        String script = """
+                until [ -e %1$s ] && ctr version >/dev/null 2>&1; do sleep 0.1; done
+                ctr --namespace k8s.io images import %1$s
+                rm %1$s
+                """.formatted(Path.of("/var/lib/import").resolve(archive.getFileName()));
+        String unused = exec(IMPORT_LIMIT, List.of("bash", "-euc", script)).orThrow();
     }
 
     private synchronized long firstProcess() {
