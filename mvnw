@@ -14,7 +14,8 @@ version=${release#apache-maven-}
 dists=${MAVEN_USER_HOME:-$HOME/.m2}/wrapper/dists/$release
 say() { printf 'mvnw: %s\n' "$*" >&2; }
 
-intact() { [ -f "$1" ] && printf '%s  %s\n' "$sha256" "$1" | sha256sum --check --status; }
+digest() { if command -v sha256sum >/dev/null; then sha256sum; else shasum -a 256; fi; } # macOS has shasum
+intact() { [ -f "$1" ] && [ "$(digest <"$1" | cut -d ' ' -f 1)" = "$sha256" ]; }
 
 download() {
   if command -v curl >/dev/null; then
@@ -57,7 +58,7 @@ provide() {
     || { say "Maven $version could not be had with digest $sha256 from $url nor through an installed Maven."
          say "Remedy: set MVNW_DISTRIBUTION_URL to a mirror of that file, or install any Maven 3 and run again."; exit 1; }
   unpack "$work/$archive" "$work"
-  mv -T "$work/$release" "$dists" 2>/dev/null || [ -x "$dists/bin/mvn" ]   # another process may have been faster
+  mv "$work/$release" "$(dirname "$dists")/" 2>/dev/null || [ -x "$dists/bin/mvn" ]   # another process may have been faster
   rm -rf "$work"; trap - EXIT
 }
 
