@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cancelled at any moment, an operation leaves a tenant that says what is left to do, and that can be gone on with. */
 public class CancelTest {
-    /** Scenario {@code engine-histories} tries every call. */
-    private static final int STRIDE = 5;
+    /** With {@code -Dhcp.full=true} the operation is cancelled at every call. */
+    private static final int STRIDE = Boolean.getBoolean("hcp.full") ? 1 : 5;
 
     private static final TenantControlPlane KEPT =
             ACME.withLifecycle(lifecycle -> lifecycle.deletionPolicy(DeletionPolicy.RETAIN));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is done for a tenant does not depend on how many others there are. */
 class WorkPerTenantTest {
-    private static final int TENANTS = 100;
+    private static final int TENANTS = Boolean.getBoolean("hcp.full") ? 1_000 : 100;
 
     /** They are asked again and again while time passes, which depends on the threads of the steps. */
     private static final Set<String> POLLED = Set.of("processes.isServing", "api.ask");
@@ -23,7 +23,7 @@ class WorkPerTenantTest {
     private final FakeMachine machine = world.machine();
 
     @Test
-    void creation_ofTheHundredthTenant_makesTheCallsAndWritesOfTheFirst() {
+    void creation_ofTheLastOfManyTenants_makesTheCallsAndWritesOfTheFirst() {
         try (HostedControlPlanes hcp = Samples.open(machine)) {
             Map<String, Long> first = made(hcp, "first");
             for (int i = 2; i < TENANTS; i++) {

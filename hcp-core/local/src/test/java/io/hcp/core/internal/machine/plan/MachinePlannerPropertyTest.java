@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** What holds for every plan, whatever was found. Each build tries other cases. */
 class MachinePlannerPropertyTest {
-    private static final int CASES = 500;
+    private static final int CASES = 2_000;
     private static final Map<Component, Component> SERVER_OF = Map.of(
             Component.KUBE_APISERVER, Component.ETCD,
             Component.KUBE_CONTROLLER_MANAGER, Component.KUBE_APISERVER,
