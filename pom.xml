@@ -447,6 +447,18 @@
   </build>
 
   <profiles>
+    <!-- The integration tests run etcd and kube-apiserver with the local backend, which needs Linux. -->
+    <profile>
+      <id>not-linux</id>
+      <activation>
+        <os>
+          <name>!linux</name>
+        </os>
+      </activation>
+      <properties>
+        <skipITs>true</skipITs>
+      </properties>
+    </profile>
     <!-- Main classes without checks, which "verify" does: for "install -DskipTests", for releases and for examples/run. -->
     <profile>
       <id>unchecked</id>

@@ -13,9 +13,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of what is found in a data directory; nothing runs here. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the local backend needs /proc and setsid")
 class HostedControlPlanesTest {
     private static final Duration SOON = Duration.ofMinutes(10);
     private static final String RECORD = """

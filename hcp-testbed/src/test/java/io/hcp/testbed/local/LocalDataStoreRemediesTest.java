@@ -36,10 +36,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the remedies of errors about the file that describes a shared datastore, which a tenant uses. */
 @Tag("remedy")
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the local backend needs /proc and setsid")
 class LocalDataStoreRemediesTest {
     private static final DataStore SHARED = DataStore.builder()
             .name("shared")

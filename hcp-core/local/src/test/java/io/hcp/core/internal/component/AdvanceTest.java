@@ -22,9 +22,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Steps that wait for a program show how far it is, whoever downloads or builds it. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "simulates the downloads and builds of a Linux machine")
 class AdvanceTest {
     private static final byte[] CONTENT =
             (Machine.program(Machine.APISERVER) + "#".repeat(200_000)).getBytes(StandardCharsets.UTF_8);

@@ -24,8 +24,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "simulates the downloads and builds of a Linux machine")
 class DownloadSourceTest {
     private static final String ARCH = Platform.current().arch();
     private static final String FILE = "/v1.36.3/bin/linux/" + ARCH + "/kube-apiserver";

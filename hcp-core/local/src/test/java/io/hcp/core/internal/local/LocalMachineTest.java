@@ -24,8 +24,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the local backend needs /proc and setsid")
 class LocalMachineTest {
     private static final ComponentBlueprint SCHEDULER = Processes.blueprint(Component.KUBE_SCHEDULER);
 

@@ -28,9 +28,12 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Components that are shell scripts. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the local backend needs /proc and setsid")
 class LocalProcessesTest {
     private static final ComponentBlueprint SCHEDULER = Processes.blueprint(Component.KUBE_SCHEDULER);
     private static final ComponentBlueprint OTHER = new ComponentBlueprint(

@@ -14,8 +14,11 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledOnOs(value = OS.LINUX, disabledReason = "the local backend needs /proc and setsid")
 class RunningProcessTest {
     private static final Duration LONG = Duration.ofSeconds(20);
     private static final String[] STUBBORN = {"sh", "-c", "trap '' TERM; echo ready; while :; do read line; done"};
