@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class UnderEntries {
     private final SortedMap<String, Entry> entries = new TreeMap<>();
     private SortedMap<String, ClusterObject> snapshot = new TreeMap<>();
+    private @Nullable PodIndex podIndex;
     private long snapshotChanges = -1;
     private long changes;
     private long number;
@@ -42,13 +43,28 @@ final class UnderEntries {
 
     void put(Entry entry) {
         entries.put(entry.live().id(), entry);
-        changes++;
+        changed(entry.live());
     }
 
     /** Removes an object, whatever its finalizers say. */
     void remove(ClusterObject object) {
         entries.remove(object.id());
+        changed(object);
+    }
+
+    private void changed(ClusterObject object) {
         changes++;
+        if (object.kind().equals(Kind.POD)) {
+            podIndex = null;
+        }
+    }
+
+    /** Returns the current pods by owner. */
+    PodIndex pods() {
+        if (podIndex == null) {
+            podIndex = new PodIndex(all(Kind.POD));
+        }
+        return podIndex;
     }
 
     /** {@return all objects but events and namespaces, by kind and name; the same map until something changes} */

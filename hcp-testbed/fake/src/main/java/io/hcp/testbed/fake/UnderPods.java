@@ -82,8 +82,8 @@ public final class UnderPods {
     /** Makes a workload the owner of the pods that its selector matches and that have none, as after a deletion that orphaned them. */
     void adopt(ClusterObject workload) {
         Map<String, Object> selector = workload.object("spec", "selector", "matchLabels");
-        world.entries().all(Kind.POD).stream()
-                .filter(pod -> pod.objects("metadata", "ownerReferences").isEmpty() && !selector.isEmpty())
+        world.entries().pods().orphans().stream()
+                .filter(pod -> !selector.isEmpty())
                 .filter(pod -> pod.object("metadata", "labels").entrySet().containsAll(selector.entrySet()))
                 .forEach(pod -> world.entries().place(pod.with(ownedBy(workload), "metadata", "ownerReferences")));
     }
@@ -103,9 +103,7 @@ public final class UnderPods {
     }
 
     List<ClusterObject> of(ClusterObject owner) {
-        return world.entries().all(Kind.POD).stream()
-                .filter(pod -> pod.isOwnedBy(owner))
-                .toList();
+        return world.entries().pods().ownedBy(owner);
     }
 
     /**
