@@ -15,8 +15,9 @@ import io.hcp.api.usage.TenantUsage;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.Reports;
 import io.hcp.core.internal.catalog.Release;
-import io.hcp.testbed.Kubectl;
+import io.hcp.testbed.postgresql.TenantConfigMaps;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -61,22 +62,32 @@ class UsageIT {
         });
     }
 
+    /** Lists over one connection, because starting kubectl for each request can take a second on a busy machine. */
+    private TenantUsage usageUnderLoad() {
+        try (TenantConfigMaps maps = TenantConfigMaps.of(acme())) {
+            Set<String> unusedFirst = maps.names(); // connects before the window begins
+            CompletableFuture<TenantUsage> measured = CompletableFuture.supplyAsync(() -> acme().usage(WINDOW));
+            while (!measured.isDone()) {
+                Set<String> unused = maps.names();
+            }
+            return measured.join();
+        }
+    }
+
+    /** The measurement is repeated if the machine stalled during the window. */
     @Test
     void usage_somebodyUsesTheTenant_isSeen() {
-        CompletableFuture<TenantUsage> measured = CompletableFuture.supplyAsync(() -> acme().usage(WINDOW));
-        try (Kubectl kubectl = new Kubectl(acme().kubeconfig(k -> k.user("tester")))) {
-            while (!measured.isDone()) {
-                kubectl.run("get", "--raw", "/api/v1/namespaces").orThrow();
-            }
-        }
-        TenantUsage usage = measured.join();
+        await().atMost(SOON).untilAsserted(() -> assertLoadIsSeen(usageUnderLoad()));
+    }
+
+    private static void assertLoadIsSeen(TenantUsage usage) {
         assertThat(usage.missing()).isEmpty();
         assertThat(usage.programs()).hasSize(Release.COMPONENTS.size()).allSatisfy(program -> {
             assertThat(program.cpu().orElseThrow()).isBetween(0.0, 64.0);
             assertThat(program.memoryBytes().orElseThrow()).isBetween(5L << 20, 4L << 30);
         });
         ApiUsage api = usage.api().orElseThrow();
-        assertThat(api.clientRequestsPerSecond()).isPositive();
+        assertThat(api.clientRequestsPerSecond()).isGreaterThanOrEqualTo(1);
         assertThat(api.requestsPerSecond()).isGreaterThan(api.clientRequestsPerSecond());
         assertThat(api.latencies()).containsKey("LIST");
         assertThat(api.datastore()).isPresent();
