@@ -2,7 +2,6 @@ package io.hcp.testbed.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.HcpException;
@@ -174,16 +173,17 @@ class PostgresqlPasswordsIT {
         }
     }
 
+    /** PostgreSQL 16 and later grant the option themselves. */
     @Test
     void prepareUpgrade_roleOfTheFirstVersion_getsTheAdminOption() throws Exception {
-        assumeTrue(server.version() < 16, "later versions grant it themselves");
-        try (PostgresqlClient administrator = server.administrator()) {
+        try (PostgresServer version15 = new PostgresServer("127.0.0.1", 15);
+                PostgresqlClient administrator = version15.administrator()) {
             administrator.admit(TENANT);
-            server.run("REVOKE ADMIN OPTION FOR " + TENANT + " FROM hcp_administrator");
+            version15.run("REVOKE ADMIN OPTION FOR " + TENANT + " FROM hcp_administrator");
 
             administrator.prepareUpgrade();
 
-            assertThat(server.ask(
+            assertThat(version15.ask(
                             "SELECT pg_has_role('hcp_administrator', '" + TENANT + "', 'MEMBER WITH ADMIN OPTION')"))
                     .containsExactly("t");
             administrator.remove(TENANT);
