@@ -42,14 +42,15 @@ class LocalRemediesTest {
     @TempDir
     Path data;
 
-    private HostedControlPlanes hcp = HostedControlPlanes.local(o -> o.dataDirectory(Path.of("/nowhere")));
+    @SuppressWarnings("NullAway.Init")
+    private HostedControlPlanes hcp;
+
     private Path tenant = Path.of("");
     private Path record = Path.of("");
 
     @BeforeEach
     void open() throws IOException {
         StoredFiles.unpack("format-1", "local.zip", data);
-        hcp.close();
         hcp = HostedControlPlanes.local(o -> o.dataDirectory(data));
         tenant = data.resolve("tenants/own");
         record = tenant.resolve("tenant.yaml");
