@@ -26,7 +26,6 @@
     <module>hcp-operator</module>
     <module>hcp-testbed/fake</module>
     <module>hcp-testbed</module>
-    <module>hcp-e2e</module>
     <module>examples</module>
     <module>examples/backend</module>
     <module>examples/local-only</module>
@@ -447,6 +446,18 @@
   </build>
 
   <profiles>
+    <!-- hcp-e2e has only tests, and needs the test classes of hcp-testbed, which -DskipTests does not compile. -->
+    <profile>
+      <id>e2e</id>
+      <activation>
+        <property>
+          <name>!skipTests</name>
+        </property>
+      </activation>
+      <modules>
+        <module>hcp-e2e</module>
+      </modules>
+    </profile>
     <!-- The integration tests run etcd and kube-apiserver with the local backend, which needs Linux. -->
     <profile>
       <id>not-linux</id>
