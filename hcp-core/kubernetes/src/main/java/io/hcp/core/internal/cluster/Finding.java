@@ -14,6 +14,9 @@ import java.util.stream.Collectors;
  * @param outage whether the tenant's API is not served as long as it is so
  */
 record Finding(String reason, String problem, String remedy, boolean outage) {
+    /** The reason of a rotation that keeps its old keys until nodes, tokens or objects no longer need them. That is no failure. */
+    static final String OLD_KEYS_IN_USE = "OldKeysInUse";
+
     /** Something that others make up for. */
     Finding(String reason, String problem, String remedy) {
         this(reason, problem, remedy, false);

@@ -131,13 +131,21 @@ record RotationSteps(StepContext step) {
         List<String> unused = new RotationNodes(step, state).renew(begun);
         List<String> users = new OldKeyUsers(step.cache(), step.cluster(), state).list(begun);
         if (!users.isEmpty() && !state.request().revoke()) {
-            throw new HcpException(
-                    ErrorKind.BLOCKED,
-                    "the old keys are not withdrawn, since %d nodes or tokens still use them: %s"
-                            .formatted(users.size(), ShortList.ofClauses(users, ShortList.FEW)),
-                    "run these commands in the tenant, or delete what is gone for good; then reconcile it. To lock them out, withdraw now");
+            throw waiting(
+                    new HcpException(
+                            ErrorKind.BLOCKED,
+                            "the old keys are not withdrawn, since %d nodes or tokens still use them: %s"
+                                    .formatted(users.size(), ShortList.ofClauses(users, ShortList.FEW)),
+                            "run these commands in the tenant, or delete what is gone for good; then reconcile it. To lock them out, withdraw now"));
         }
         return "there are none";
+    }
+
+    /** The caller gets the error, since the rotation is not over. The status shows a tenant that is ready and waits. */
+    private HcpException waiting(HcpException blocker) {
+        Finding finding = new Finding(Finding.OLD_KEYS_IN_USE, blocker.problem(), blocker.remedy());
+        step.cache().journal().note(facts -> facts.withWaiting(Optional.of(finding)));
+        return blocker;
     }
 
     String reEncrypt() {
@@ -151,8 +159,11 @@ record RotationSteps(StepContext step) {
             new KmsCoverage(step.cache(), step.cluster(), step.time()).recordReEncryption(step.lease());
             return count + " objects, written by " + replicas;
         } catch (HcpException e) {
-            if (e.kind() != ErrorKind.BLOCKED || !state.request().revoke()) {
+            if (e.kind() != ErrorKind.BLOCKED) {
                 throw e;
+            }
+            if (!state.request().revoke()) {
+                throw waiting(e);
             }
             advance(state, RotationState::keepingEncryptionKeys); // the other keys must not wait for that
             return Finding.of(e).problem();

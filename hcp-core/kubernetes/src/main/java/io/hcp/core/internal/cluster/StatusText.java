@@ -37,7 +37,7 @@ final class StatusText {
         status.put("observedGeneration", standing.observed(object));
         boolean silent = operation.steps().isEmpty() && facts.waiting().isPresent();
         boolean blocked = silent || standing.refusalOf(object).isPresent(); // people have to look
-        status.put("phase", blocked ? "Blocked" : phase(operation));
+        status.put("phase", blocked ? "Blocked" : isWaitingForKeys(operation, facts) ? "Ready" : phase(operation));
         String step = step(operation);
         if (step.isEmpty()) {
             status.remove("step");
@@ -62,6 +62,14 @@ final class StatusText {
                 "conditions",
                 new StatusConditions(object, standing.observed(object), now).of(operation, facts, standing));
         return object.with(status, "status");
+    }
+
+    /** The steps of a rotation follow the rollout, so everything but the withdrawal is done. */
+    private static boolean isWaitingForKeys(OperationReport operation, StatusFacts facts) {
+        return operation.state() == OperationState.FAILED
+                && facts.waiting()
+                        .filter(finding -> finding.reason().equals(Finding.OLD_KEYS_IN_USE))
+                        .isPresent();
     }
 
     /** Returns when the first certificate expires; empty if that was not told, or cannot be read. */

@@ -1,8 +1,12 @@
 package io.hcp.core.internal.cluster.request;
 
+import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.OwnObject;
+import io.hcp.core.internal.cluster.record.RecordAnnotation;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,10 +32,28 @@ final class Schedules {
     /** What matters of a tenant here: its whole object is large. */
     private record Tenant(boolean ready, Optional<String> id, Optional<Instant> created) {
         static Tenant of(ClusterObject object) {
-            return new Tenant(
-                    object.text("status", "phase").equals(Optional.of("Ready")),
-                    AssignedFields.tenantId(object),
-                    Schedules.created(object));
+            return new Tenant(serves(object), AssignedFields.tenantId(object), Schedules.created(object));
+        }
+
+        /** The phase is about the last operation. A tenant may well serve while that waits, is blocked, or has failed. */
+        private static boolean serves(ClusterObject object) {
+            String phase = object.text("status", "phase").orElse("");
+            boolean ready = object.objects("status", "conditions").stream()
+                    .anyMatch(condition ->
+                            Condition.READY.equals(condition.get("type")) && "True".equals(condition.get("status")));
+            return phase.equals("Ready") || (ready && !object.isDeleting() && !isInTransition(object, phase));
+        }
+
+        /** A restore has no complete data, and the version of an upgrade may still be rolled back. */
+        private static boolean isInTransition(ClusterObject object, String phase) {
+            return new OwnObject(object)
+                            .kept()
+                            .flatMap(RecordAnnotation::restoring)
+                            .isPresent()
+                    || (phase.equals("Progressing")
+                            && UpgradeState.of(object)
+                                    .filter(UpgradeState::isUnderWay)
+                                    .isPresent());
         }
     }
 
@@ -73,7 +95,7 @@ final class Schedules {
     }
 
     /**
-     * The objects to make now, of tenants that are well. Of several that were missed only the last, and none that is older than one
+     * The objects to make now, of tenants that serve. Of several that were missed only the last, and none that is older than one
      * that is there: the schedule may have been changed.
      */
     List<ClusterObject> due(Instant now) {
