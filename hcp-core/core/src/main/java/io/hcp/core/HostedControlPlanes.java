@@ -282,24 +282,27 @@ public final class HostedControlPlanes implements AutoCloseable {
      * <p>Any number of processes may do so at the same time. They share the tenants, each being looked after by one, and
      * within 16 seconds of the end of a process the others have taken over its share. Does nothing if it has begun already.
      *
+     * <p>It also executes each {@code TenantOperation} that needs no snapshot storage: rotations, upgrades, and restores to a moment.
+     * Objects that need storage wait for a process that has some, and say so in their status.
+     *
      * <p>On the local backend, a process takes all tenants that no other process holds, and keeps them until it ends or closes this.
      * Another one that maintains the same data directory then takes them within seconds.
      *
      * @throws HcpException with kind {@code UNSUPPORTED} on a backend that is not part of this library
      */
     public void maintain() {
-        maintenance.start();
+        maintenance.start(new LibraryRequestHandler(this, Optional.empty()));
     }
 
     /**
-     * Does what {@link #maintain()} does, and what is asked for by objects of the under cluster: {@code TenantSnapshot}, {@code
-     * TenantSnapshotSchedule} and {@code TenantOperation}. Whichever process comes first does it.
+     * Does what {@link #maintain()} does, and what needs snapshot storage: {@code TenantSnapshot}, {@code TenantSnapshotSchedule}, and
+     * a {@code TenantOperation} that restores a snapshot. Whichever process comes first does it.
      *
      * @param snapshots where snapshots are written to and restored from; the same for all processes that look after these tenants
      * @throws HcpException with kind {@code UNSUPPORTED} on the local backend, which has no such objects
      */
     public void maintain(SnapshotDirectory snapshots) {
-        maintenance.answer(new LibraryRequestHandler(this, snapshots));
+        maintenance.answer(new LibraryRequestHandler(this, Optional.of(snapshots)));
     }
 
     /**
@@ -308,7 +311,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      * @param snapshots the same bucket in all processes that maintain these tenants
      */
     public void maintain(SnapshotBucket snapshots) {
-        maintenance.answer(new LibraryRequestHandler(this, snapshots));
+        maintenance.answer(new LibraryRequestHandler(this, Optional.of(snapshots)));
     }
 
     /** {@return what replaces the authorities and keys of tenants} */

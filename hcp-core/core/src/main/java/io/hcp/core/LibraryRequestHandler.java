@@ -13,25 +13,37 @@ import java.util.Optional;
  * What people can ask for by objects, as anybody can call it.
  *
  * @param hcp what to call
- * @param snapshots where snapshots are
+ * @param storage where snapshots are; empty if this process has no storage for them
  */
-record LibraryRequestHandler(HostedControlPlanes hcp, SnapshotPlace snapshots) implements RequestHandler {
+record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> storage) implements RequestHandler {
+    @Override
+    public boolean hasStorage() {
+        return storage.isPresent();
+    }
+
+    private SnapshotPlace snapshots() {
+        return storage.orElseThrow(() -> new HcpException(
+                ErrorKind.UNSUPPORTED,
+                "no snapshot storage is configured",
+                "call maintain(...) with a directory or a bucket"));
+    }
+
     @Override
     public Written snapshot(String tenant, String recipient) {
         ControlPlane found = hcp.get(tenant)
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.NOT_FOUND, "tenant \"" + tenant + "\" does not exist", "name one that does"));
-        return snapshots.write(found, recipient);
+        return snapshots().write(found, recipient);
     }
 
     @Override
     public void delete(String file) {
-        snapshots.delete(file);
+        snapshots().delete(file);
     }
 
     @Override
     public Operation restore(String tenant, String file, String identity, Optional<String> digest) {
-        return snapshots
+        return snapshots()
                 .restore(hcp, tenant, file, path -> {
                     SnapshotFile snapshot = SnapshotFile.of(path, identity);
                     return digest.map(snapshot::withDigest).orElse(snapshot);
@@ -47,6 +59,6 @@ record LibraryRequestHandler(HostedControlPlanes hcp, SnapshotPlace snapshots) i
 
     @Override
     public Optional<Runnable> afterDeletion(String tenant) {
-        return snapshots.afterDeletion(tenant);
+        return storage.flatMap(snapshots -> snapshots.afterDeletion(tenant));
     }
 }

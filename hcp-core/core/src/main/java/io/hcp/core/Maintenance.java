@@ -20,7 +20,8 @@ final class Maintenance {
         this.engine = engine;
     }
 
-    void start() {
+    /** Starts, and executes the requests of objects if the backend has such objects. */
+    void start(RequestHandler calls) {
         engine.requireOpen();
         MaintainedBackend place = engine.backend()
                 .maintained()
@@ -33,9 +34,12 @@ final class Maintenance {
         if (maintainer.compareAndSet(null, fresh)) {
             fresh.start();
         }
+        if (place.hasRequests()) {
+            Objects.requireNonNull(maintainer.get()).answer(calls);
+        }
     }
 
-    /** Starts, and also does what objects ask for. */
+    /** As {@link #start}, but throws if the backend has no such objects. */
     void answer(RequestHandler calls) {
         if (engine.backend().maintained().filter(place -> !place.hasRequests()).isPresent()) {
             throw new HcpException(
@@ -43,8 +47,7 @@ final class Maintenance {
                     "snapshots cannot be asked for by objects where control planes are processes",
                     "call maintain(), and SnapshotDirectory.schedule(...) for snapshots of all tenants");
         }
-        start();
-        Objects.requireNonNull(maintainer.get()).answer(calls);
+        start(calls);
     }
 
     void close() {

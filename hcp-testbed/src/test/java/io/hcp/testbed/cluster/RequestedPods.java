@@ -58,7 +58,8 @@ abstract class RequestedPods extends MaintainedPods {
     }
 
     /** The same calls as a process makes that maintains with a directory. */
-    private record Made(HostedControlPlanes hcp, Path directory, Queue<Runnable> meanwhile, boolean full)
+    private record Made(
+            HostedControlPlanes hcp, Path directory, Queue<Runnable> meanwhile, boolean full, boolean hasStorage)
             implements RequestHandler {
         @Override
         public Written snapshot(String tenant, String recipient) {
@@ -107,8 +108,19 @@ abstract class RequestedPods extends MaintainedPods {
     }
 
     Instance answering() {
-        Instance instance = maintained();
-        instance.maintainer.answer(new Made(instance.hcp, directory, meanwhile, full));
+        return answer(maintained(), true);
+    }
+
+    Instance answeringWithoutStorage() {
+        return answer(maintained(), false);
+    }
+
+    Instance addStorage(Instance instance) {
+        return answer(instance, true);
+    }
+
+    private Instance answer(Instance instance, boolean hasStorage) {
+        instance.maintainer.answer(new Made(instance.hcp, directory, meanwhile, full, hasStorage));
         return instance;
     }
 

@@ -57,7 +57,8 @@ public final class Maintainer implements AutoCloseable {
     private final ResyncSchedule visits;
 
     private final List<RequestSubscription> beside = new ArrayList<>();
-    private boolean answers;
+    private @Nullable RequestSubscription requests;
+    private boolean hasStorage;
     private @Nullable Membership membership;
     private int busy;
     private long earliest;
@@ -100,14 +101,16 @@ public final class Maintainer implements AutoCloseable {
     }
 
     /**
-     * Begins to make the calls that people ask for by objects of the place. Does nothing if it has begun already.
+     * Begins to make the calls that people ask for by objects of the place. Does nothing if it has begun already, unless these calls
+     * are the first with snapshot storage.
      *
      * @param calls what can be asked for
      */
     public synchronized void answer(RequestHandler calls) {
-        if (!closed && !answers) {
-            answers = true;
-            beside.add(place.answer(calls, workers));
+        if (!closed && (requests == null || (calls.hasStorage() && !hasStorage))) {
+            Optional.ofNullable(requests).ifPresent(RequestSubscription::close);
+            requests = place.answer(calls, workers);
+            hasStorage = calls.hasStorage();
         }
     }
 
@@ -345,6 +348,7 @@ public final class Maintainer implements AutoCloseable {
         synchronized (this) {
             closed = true;
             beside.forEach(RequestSubscription::close);
+            Optional.ofNullable(requests).ifPresent(RequestSubscription::close);
             left = membership;
             membership = null;
         }

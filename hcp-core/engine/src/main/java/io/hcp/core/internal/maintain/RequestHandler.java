@@ -8,6 +8,11 @@ import java.util.Optional;
 
 /** Calls of this library that people can ask for by objects. Thread-safe. */
 public interface RequestHandler {
+    /** {@return whether snapshots can be stored and read; if not, requests that need this are left to other processes} */
+    default boolean hasStorage() {
+        return true;
+    }
+
     /**
      * Takes a snapshot. Blocks until all of it is on the disk.
      *

@@ -136,7 +136,11 @@ public record ChangeRequests(
             return Optional.of("the maintenance window opens at " + opening);
         }
         tenant.start(upgrade, id, () -> hasSnapshot(request, lease));
-        return Optional.of("the preflight has passed");
+        return Optional.of("the preflight has passed"
+                + findSnapshot(request)
+                        .map(Request::new)
+                        .flatMap(snapshot -> snapshot.message().map(message -> "; " + snapshot + ": " + message))
+                        .orElse(""));
     }
 
     private TenantControlPlane described(Request request) {

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Requests implements Watcher, AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration UNTIL_INSTALLED = Duration.ofMinutes(1);
     private static final int AT_A_TIME = 8;
 
     /** After the first attempt at something; twice as long after each further one. */
@@ -56,6 +58,7 @@ public final class Requests implements Watcher, AutoCloseable {
     private final Secrets secrets;
     private final Executor workers;
     private final Schedules schedules;
+    private final MissingStorage missingStorage = new MissingStorage();
     private final Map<String, Request> open = new ConcurrentHashMap<>();
 
     /** The objects whose outcome is to be stored where a backup without status keeps it. */
@@ -113,13 +116,44 @@ public final class Requests implements Watcher, AutoCloseable {
      * @return this
      */
     public Requests begin() {
-        following = cluster.follow(Set.of(Kind.SNAPSHOT, Kind.OPERATION, Kind.SNAPSHOT_SCHEDULE, Kind.TENANT), this);
-        look();
+        if (calls.hasStorage()) {
+            follow(Set.of(Kind.SNAPSHOT, Kind.OPERATION, Kind.SNAPSHOT_SCHEDULE, Kind.TENANT));
+        } else {
+            cluster.later(Duration.ZERO, this::followOnceInstalled);
+        }
         return this;
+    }
+
+    /** A program without snapshot storage may run with CRDs or roles that lack these kinds. */
+    private void followOnceInstalled() {
+        if (closed) {
+            return;
+        }
+        try {
+            var unused = cluster.objects().listMetadata(Kind.OPERATION, Map.of());
+            follow(Set.of(Kind.SNAPSHOT, Kind.OPERATION, Kind.SNAPSHOT_SCHEDULE));
+        } catch (HcpException e) {
+            LOG.debug("TenantOperations cannot be read: {}", e.getMessage());
+            cluster.later(e.retryable() ? LOOK : UNTIL_INSTALLED, this::followOnceInstalled);
+        }
+    }
+
+    private void follow(Set<Kind> kinds) {
+        following = cluster.follow(kinds, this);
+        if (closed) {
+            close();
+        }
+        look();
     }
 
     @Override
     public void seen(ClusterObject object) {
+        if (!calls.hasStorage() && MissingStorage.isNeededBy(object)) {
+            forget(object.id());
+            missingStorage.seen(object);
+            return;
+        }
+        missingStorage.forget(object);
         schedules.seen(object);
         if (Request.KINDS.contains(object.kind())) {
             Request request = new Request(object);
@@ -136,6 +170,7 @@ public final class Requests implements Watcher, AutoCloseable {
     @Override
     public void gone(ClusterObject object) {
         schedules.gone(object);
+        missingStorage.forget(object);
         if (object.kind().equals(Kind.TENANT)) {
             calls.afterDeletion(object.name()).ifPresent(work -> deletions.put(object.id(), work));
         }
@@ -178,10 +213,9 @@ public final class Requests implements Watcher, AutoCloseable {
                 take(id, () -> carryOut(request));
             }
         });
-        schedules
-                .untold(now)
-                .forEach(schedule ->
-                        tell(schedule.id(), schedule, lease -> cluster.objects().replaceStatus(lease, schedule)));
+        Stream.concat(schedules.untold(now).stream(), missingStorage.unreported().stream())
+                .forEach(object ->
+                        tell(object.id(), object, lease -> cluster.objects().replaceStatus(lease, object)));
         ended.values()
                 .forEach(object -> tell(OUTCOMES, object, lease -> work(lease).keepOutcome(object)));
     }
