@@ -1,5 +1,7 @@
 package io.hcp.api;
 
+import io.hcp.api.error.Redaction;
+
 /**
  * One aspect of how a tenant is, in the form of Kubernetes conditions.
  *
@@ -87,6 +89,11 @@ public record Condition(String type, Status status, String reason, String messag
      * has more rules: they are maintained as before, and changes may keep what the description says already.
      */
     public static final String DESCRIPTION_VALID = "DescriptionValid";
+
+    /** Removes credentials from the message, see {@link Redaction}. */
+    public Condition {
+        message = Redaction.ofMessage(message);
+    }
 
     /** Whether an aspect holds. */
     public enum Status {

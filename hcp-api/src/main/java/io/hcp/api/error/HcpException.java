@@ -37,10 +37,10 @@ public class HcpException extends RuntimeException {
      * @param cause what led to it, if anything
      */
     public HcpException(ErrorKind kind, String problem, String remedy, @Nullable Throwable cause) {
-        super(problem + ". Remedy: " + remedy, cause);
+        super(Redaction.ofMessage(problem) + ". Remedy: " + Redaction.ofMessage(remedy), cause);
         this.kind = kind;
-        this.problem = problem;
-        this.remedy = remedy;
+        this.problem = Redaction.ofMessage(problem);
+        this.remedy = Redaction.ofMessage(remedy);
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.hcp.api.error;
 
+import java.util.regex.Pattern;
+
 /**
  * One thing that is wrong with what a caller asked for.
  *
@@ -9,6 +11,24 @@ package io.hcp.api.error;
  * @param remedy what to write instead
  */
 public record Problem(String code, String path, String value, String remedy) {
+    /** A value that is not the name of a Secret, or has the wrong type for a password, may well be the credential itself. */
+    private static final Pattern MISPLACED_CREDENTIAL = Pattern.compile(
+            "(?:Secret|Object)NameInvalid .*(?:secretName|secret(?:Key)?Ref\\.name|(?:imagePullSecrets|namedCertificates)\\[\\d+])"
+                    + "|WrongType .*(?i:password|token|secret)\\W{0,2}");
+
+    /** Removes credentials, see {@link Redaction}. */
+    public Problem {
+        boolean hide = !"".equals(value)
+                && MISPLACED_CREDENTIAL.matcher(code + " " + path).matches();
+        String shown = Redaction.ofValue(value);
+        if (value != null && !shown.equals(value)) {
+            path = path.replace(value, shown);
+        }
+        value = hide ? Redaction.HIDDEN : shown;
+        path = Redaction.ofValue(path); // it may have the name of an unknown field, or a key of a map
+        remedy = Redaction.withoutRandomKeys(Redaction.ofMessage(remedy));
+    }
+
     /**
      * Makes a problem.
      *

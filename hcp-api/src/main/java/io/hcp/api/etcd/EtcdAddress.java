@@ -1,5 +1,6 @@
 package io.hcp.api.etcd;
 
+import io.hcp.api.error.Redaction;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +31,8 @@ public record EtcdAddress(
         }
         for (URI endpoint : endpoints) {
             if (!"https".equals(endpoint.getScheme()) || endpoint.getHost() == null || endpoint.getPort() < 0) {
-                throw new IllegalArgumentException(endpoint + " is no https URL with host and port");
+                throw new IllegalArgumentException(
+                        Redaction.ofValue(endpoint.toString()) + " is no https URL with host and port");
             }
         }
     }

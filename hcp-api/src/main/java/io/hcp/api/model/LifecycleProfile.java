@@ -24,6 +24,7 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
     public abstract Optional<DeletionPolicy> deletionPolicy();
 
     /** {@return the age recipient of the last snapshot; needed with {@link DeletionPolicy#SNAPSHOT}, and without it of no account} */
+    @Value.Redacted // the private key is easily pasted here
     public abstract Optional<String> snapshotRecipient();
 
     /** {@return when upgrades and rotations may begin; default always; not on the local backend} */

@@ -1,5 +1,6 @@
 package io.hcp.api.plan;
 
+import io.hcp.api.error.Redaction;
 import io.hcp.api.model.Component;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -126,7 +127,7 @@ final class PlanText {
                 .max()
                 .orElse(WIDEST_PATH);
         for (FieldChange change : plan.changes()) {
-            String start = ("  %s %-" + column + "s").formatted(sign(change), change.path());
+            String start = ("  %s %-" + column + "s").formatted(sign(change), Redaction.ofValue(change.path()));
             String values = values(change, Integer.MAX_VALUE);
             if (start.length() + 2 + values.length() <= WIDTH) {
                 lines.add(start + "  " + values);
@@ -156,7 +157,7 @@ final class PlanText {
     }
 
     private static String cut(String value, int room) {
-        String line = value.replace("\r", "\\r").replace("\n", "\\n");
+        String line = Redaction.ofValue(value).replace("\r", "\\r").replace("\n", "\\n");
         return line.length() <= room ? line : line.substring(0, room - 3) + "...";
     }
 

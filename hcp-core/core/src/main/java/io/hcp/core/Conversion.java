@@ -1,5 +1,6 @@
 package io.hcp.core;
 
+import io.hcp.api.error.Redaction;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.kamaji.ConvertedResource;
@@ -24,6 +25,12 @@ public final class Conversion {
      * @param remedy what to do; lines after the first are commands for bash
      */
     public record Note(String resource, String path, String meaning, String remedy) {
+        /** Removes credentials, see {@link Redaction}. */
+        public Note {
+            meaning = Redaction.ofMessage(meaning);
+            remedy = Redaction.ofMessage(remedy);
+        }
+
         /** Returns the note for people. */
         @Override
         public String toString() {

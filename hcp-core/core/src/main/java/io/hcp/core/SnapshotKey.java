@@ -1,5 +1,6 @@
 package io.hcp.core;
 
+import io.hcp.api.error.Redaction;
 import io.hcp.core.internal.snapshot.AgeEncryption;
 
 /**
@@ -17,6 +18,6 @@ public record SnapshotKey(String recipient, String identity) {
 
     @Override
     public String toString() {
-        return recipient;
+        return Redaction.ofMessage(recipient); // the arguments may have been swapped
     }
 }

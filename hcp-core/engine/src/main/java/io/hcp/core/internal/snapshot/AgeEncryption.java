@@ -10,6 +10,7 @@ import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaReaderFactory;
 import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.core.internal.spec.rules.LifecycleRules;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,8 +54,8 @@ public final class AgeEncryption {
             return Channels.newOutputStream(new StandardEncryptingChannelFactory()
                     .newEncryptingChannel(Channels.newChannel(target), List.of(writer)));
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            throw new InvalidSpecException(Problem.of(
-                    "RecipientInvalid", "recipient", recipient, "use a recipient of age, which begins with age1"));
+            throw new InvalidSpecException(
+                    Problem.of("RecipientInvalid", "recipient", recipient, LifecycleRules.recipientRemedy(recipient)));
         }
     }
 

@@ -5,12 +5,10 @@ import io.hcp.api.error.Problem;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 
-/** Collects all that is wrong with a description. Never repeats a private key. Not thread-safe. */
+/** Collects all that is wrong with a description. {@link Problem} removes credentials. Not thread-safe. */
 public final class Problems {
     private static final int MAX_SHOWN = 200;
-    private static final Pattern PRIVATE_KEY = Pattern.compile("private key-", Pattern.CASE_INSENSITIVE);
 
     private final List<Problem> found = new ArrayList<>();
 
@@ -44,10 +42,9 @@ public final class Problems {
                 presentable(problem.remedy())));
     }
 
+    /** Only for the text of a {@link Problem}: a credential that was cut first might not be recognised. */
     private static String presentable(String text) {
-        if (PRIVATE_KEY.matcher(text).find()) {
-            return "(private key)";
-        }
+
         return text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "..." : text;
     }
 

@@ -23,7 +23,8 @@ public final class ClusterRules {
             FamilyRule::check,
             ClusterRules::ending,
             ClusterRules::audit,
-            ClusterRules::probes);
+            ClusterRules::probes,
+            ClusterRules::certificates);
 
     private static final String CODE = "NotSupportedByBackend";
     private static final String ALWAYS_ALLOWED = "authorization-always-allow-paths";
@@ -42,6 +43,13 @@ public final class ClusterRules {
             "request-timeout");
 
     private ClusterRules() {}
+
+    private static void certificates(TenantControlPlane tenant, Problems problems) {
+        List<String> secrets = tenant.networkProfile().namedCertificates();
+        for (int i = 0; i < secrets.size(); i++) {
+            PodRules.name("spec.networkProfile.namedCertificates[" + i + "]", secrets.get(i), problems);
+        }
+    }
 
     private static void name(TenantControlPlane tenant, Problems problems) {
         if (!tenant.name().isEmpty() && !SERVICE_NAME.matcher(tenant.name()).matches()) {

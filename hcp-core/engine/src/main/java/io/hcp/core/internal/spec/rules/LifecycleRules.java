@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Rules of what becomes of a tenant: what is missing for its last snapshot must not be found out when it is deleted. */
@@ -43,8 +44,15 @@ public final class LifecycleRules {
         try {
             var unused = X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(recipient);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
-            problems.add("RecipientInvalid", path, recipient, "use a recipient of age, which begins with age1");
+            problems.add("RecipientInvalid", path, recipient, recipientRemedy(recipient));
         }
+    }
+
+    /** {@return what to write instead of an invalid recipient} */
+    public static String recipientRemedy(String invalid) {
+        return invalid.toUpperCase(Locale.ROOT).contains("AGE-SECRET-KEY-")
+                ? "this is the private key: use its recipient, which begins with age1 (age-keygen -y prints it), and replace the key if others could read it here"
+                : "use a recipient of age, which begins with age1";
     }
 
     private static void window(TenantControlPlane tenant, Problems problems) {
