@@ -205,6 +205,7 @@ class FleetRestE2E {
                 judge(real, tenant);
             }
             int most = real.reads().stream().mapToInt(Read::requests).max().orElseThrow();
+            Figure.goalAtMost(reporter, "fleet-rest.goal-requests-per-probe", most);
             Mended mended = new Mended(real, turned);
             mended.afterDeletion();
             mended.afterChanges();
