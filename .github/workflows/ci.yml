@@ -84,17 +84,17 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite:
+        suite: # not kamaji, whose recorded tenant is not part of this repository
           - tenant
           - node-loss
-          - changes
+          - rollouts
+          - keys
           - workers
           - shared-etcd
           - postgresql
           - backup
           - operator
           - crashes
-          - kamaji
           - embedding
           - cost
           - nightly
