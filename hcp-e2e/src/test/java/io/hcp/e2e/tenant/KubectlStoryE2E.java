@@ -1,5 +1,6 @@
 package io.hcp.e2e.tenant;
 
+import io.hcp.core.fixture.Goldens;
 import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -87,7 +88,7 @@ class KubectlStoryE2E {
         until("beta", "Ready", "Serving");
         remove("beta.yaml", "beta is not needed any more");
         remove("acme.yaml", "nor is acme");
-        assertThat(story.toString()).isEqualTo(golden());
+        Goldens.assertMatches(KubectlStoryE2E.class, "kubectl-story", story.toString().strip());
         Figure.publish(
                 reporter,
                 "7 commits, each carried out by itself; status and events are as committed, nothing repeats unaggregated");
@@ -185,12 +186,5 @@ class KubectlStoryE2E {
         CommandLine.run(LIMIT, Map.of(), words).orThrow();
     }
 
-    private static String golden() {
-        try (InputStream file =
-                Objects.requireNonNull(KubectlStoryE2E.class.getResourceAsStream("kubectl-story.txt"), "golden")) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+    
 }
