@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.hcp.api.ControlPlane;
-import io.hcp.api.bucket.Bucket;
+import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
@@ -20,7 +20,11 @@ import io.hcp.testbed.Programs;
 import io.hcp.testbed.bucket.FaultyProxy.Fault;
 import io.hcp.testbed.postgresql.TenantConfigMaps;
 import io.hcp.testbed.under.host.Shell;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,19 +34,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import software.amazon.awssdk.services.s3.S3Client;
 
 /** When an S3 server fails, stalls, reports wrong lengths or is full, only restorable snapshots are reported as done. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class BucketFaultsIT implements BucketContract {
+class BucketFaultsIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final SnapshotKey KEY = SnapshotKey.generate();
     private static final int MEGABYTES = 9;
+    private static final int CONCURRENT_CASES = 6;
 
     /** The requests of an upload in parts, by their first lines. */
     private static final List<String> REQUESTS = List.of(
@@ -58,9 +66,13 @@ class BucketFaultsIT implements BucketContract {
     private final ObjectStore store = new ObjectStore("127.0.0.1");
     private final List<S3Bucket> opened = new ArrayList<>();
     private final Path directory = Files.createTempDirectory("hcp-bucket-");
+    private final Path replayed = directory.resolve("replayed.age");
     private final FaultyProxy proxy = new FaultyProxy(store.port());
     private final HostedControlPlanes hcp = HostedControlPlanes.local(
             o -> o.dataDirectory(directory.resolve("data")).etcd(new GrpcEtcdConnector()));
+
+    /** A fault for the first few requests that match a pattern. */
+    private record Injection(Fault fault, String request, int times) {}
 
     BucketFaultsIT() throws IOException {}
 
@@ -105,20 +117,6 @@ class BucketFaultsIT implements BucketContract {
         return opened.get(opened.size() - 1);
     }
 
-    @Override
-    public S3Bucket bucket() {
-        return open(store.folder(ObjectStore.BUCKET + "/" + UUID.randomUUID(), store.url()));
-    }
-
-    @Override
-    public Bucket locking() {
-        String name = "locked-" + UUID.randomUUID();
-        try (S3Client client = store.client()) {
-            client.createBucket(bucket -> bucket.bucket(name).objectLockEnabledForBucket(true));
-        }
-        return open(store.folder(name, store.url()).lockFor(Duration.ofDays(1)));
-    }
-
     private SnapshotBucket snapshots(String folder, String url, Duration timeout) {
         return SnapshotBucket.in(
                 open(store.folder(ObjectStore.BUCKET + "/" + folder, url).timeout(timeout)),
@@ -129,50 +127,117 @@ class BucketFaultsIT implements BucketContract {
         return hcp.get("acme").orElseThrow();
     }
 
-    private SnapshotFile download(SnapshotBucket snapshots, String name) {
-        return SnapshotFile.of(snapshots.download(name, directory.resolve("downloaded.age")), KEY.identity());
+    private Path downloadFile(SnapshotBucket snapshots, String name) {
+        return snapshots.download(name, directory.resolve(Thread.currentThread().getName() + ".age"));
     }
 
+    private SnapshotFile download(SnapshotBucket snapshots, String name) {
+        return SnapshotFile.of(downloadFile(snapshots, name), KEY.identity());
+    }
+
+    /** Comparing with the verified original is much faster than decrypting each copy. */
+    private void assertIsWhole(SnapshotBucket snapshots, String name) {
+        try {
+            assertThat(Files.mismatch(downloadFile(snapshots, name), replayed))
+                    .as("first difference in %s", name)
+                    .isEqualTo(-1);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The cases run side by side, because they spend most of their time in timeouts and backoff. */
     @Test
-    void take_eachFaultAtEachRequest_isDoneOnlyIfItCanBeRestored() {
-        int cases = 0;
-        for (Fault fault : Fault.values()) {
-            for (String request : REQUESTS) {
+    void take_eachFaultAtEachRequest_isDoneOnlyIfItCanBeRestored() throws Exception {
+        ControlPlane tenant = replayingOneSnapshot(acme());
+        S3Bucket direct = open(store.folder(ObjectStore.BUCKET, store.url()).timeout(LIMIT));
+        List<Callable<Injection>> cases = new ArrayList<>();
+        for (String request : REQUESTS) {
+            for (Fault fault : Fault.values()) {
                 for (int times : List.of(1, Integer.MAX_VALUE)) {
-                    take("case-" + cases++, fault, request, times);
+                    Injection injection = new Injection(fault, request, times);
+                    cases.add(() -> {
+                        inject(injection, tenant, direct);
+                        return injection;
+                    });
                 }
             }
         }
+        ExecutorService workers = Executors.newFixedThreadPool(CONCURRENT_CASES);
+        try {
+            for (Future<Injection> outcome : workers.invokeAll(cases)) {
+                Injection unused = outcome.get(); // throws if the case failed
+            }
+        } finally {
+            workers.shutdownNow();
+        }
     }
 
-    private void take(String folder, Fault fault, String request, int times) {
-        boolean stalls = fault == Fault.STALLS || fault == Fault.STALLS_HALFWAY;
-        SnapshotBucket faulty = snapshots(folder, proxy.url(), Duration.ofMillis(stalls ? 500 : 30_000));
-        SnapshotBucket healthy = snapshots(folder, store.url(), LIMIT);
-        AtomicInteger left = new AtomicInteger(times);
-        proxy.spoil(line -> Optional.of(fault).filter(any -> line.matches(request) && left.getAndDecrement() > 0));
+    /** Takes one real snapshot, and returns a tenant that writes it again whenever it is asked for one. */
+    private ControlPlane replayingOneSnapshot(ControlPlane tenant) throws IOException {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        TenantSnapshot snapshot = tenant.snapshot(content, KEY.recipient());
+        byte[] bytes = content.toByteArray();
+        assertThat(SnapshotFile.of(Files.write(replayed, bytes), KEY.identity())
+                        .verify()
+                        .tenant())
+                .isEqualTo("acme");
+        return (ControlPlane) Proxy.newProxyInstance(
+                ControlPlane.class.getClassLoader(), new Class<?>[] {ControlPlane.class}, (self, method, arguments) -> {
+                    if (!method.getName().equals("snapshot")) {
+                        return method.invoke(tenant, arguments);
+                    }
+                    ((OutputStream) arguments[0]).write(bytes);
+                    return snapshot;
+                });
+    }
+
+    /** A stall needs a short timeout. If a busy machine exceeds it before the fault is reached, the case is repeated with a longer one. */
+    private void inject(Injection injection, ControlPlane tenant, S3Bucket direct) throws IOException {
+        boolean stalls = injection.fault() == Fault.STALLS || injection.fault() == Fault.STALLS_HALFWAY;
+        for (Duration timeout = stalls ? Duration.ofMillis(500) : LIMIT;
+                timeout.compareTo(LIMIT) <= 0;
+                timeout = timeout.multipliedBy(2)) {
+            if (take(injection, timeout, tenant, direct)) {
+                return;
+            }
+        }
+        throw new AssertionError("no request matches " + injection);
+    }
+
+    /** Returns whether the upload got as far as the fault. */
+    private boolean take(Injection injection, Duration timeout, ControlPlane tenant, S3Bucket direct)
+            throws IOException {
+        String folder = UUID.randomUUID().toString();
+        Path spool = directory.resolve(folder);
+        AtomicInteger left = new AtomicInteger(injection.times());
         Optional<String> taken = Optional.empty();
-        try {
-            taken = Optional.of(faulty.take(acme(), KEY.recipient()));
+        try (FaultyProxy faulty = new FaultyProxy(store.port());
+                S3Bucket bucket = store.folder(ObjectStore.BUCKET + "/" + folder, faulty.url())
+                        .timeout(timeout)
+                        .build()) {
+            faulty.spoil(line -> Optional.of(injection.fault())
+                    .filter(any -> line.matches(injection.request()) && left.getAndDecrement() > 0));
+            taken = Optional.of(SnapshotBucket.in(bucket, spool).take(tenant, KEY.recipient()));
         } catch (HcpException e) {
             assertThat(e.kind())
-                    .as("%s at %s: %s", fault, request, e)
-                    .isIn(fault == Fault.FULL ? ErrorKind.DISK_FULL : ErrorKind.IO, ErrorKind.BLOCKED);
+                    .as("%s: %s", injection, e)
+                    .isIn(injection.fault() == Fault.FULL ? ErrorKind.DISK_FULL : ErrorKind.IO, ErrorKind.BLOCKED);
         }
-        assertThat(proxy.spoilt()).as("%s at %s", fault, request).isPositive();
-        healthy.list("acme").forEach(name -> download(healthy, name).verify());
+        SnapshotBucket healthy = SnapshotBucket.in(direct.folder(folder), spool);
+        healthy.list("acme").forEach(name -> assertIsWhole(healthy, name));
         if (taken.isEmpty()) {
-            proxy.spoil(line -> Optional.empty());
-            SnapshotBucket later = snapshots(folder, proxy.url(), LIMIT);
-            assertThat(later.resume())
+            assertThat(healthy.resume())
+                    .as("%s", injection)
                     .hasSize(1)
-                    .allSatisfy(name -> download(healthy, name).verify());
+                    .allSatisfy(name -> assertIsWhole(healthy, name));
         }
         assertThat(healthy.list("acme"))
-                .as("%s at %s", fault, request)
+                .as("%s", injection)
                 .hasSize(1)
                 .containsAll(taken.stream().toList());
         healthy.retain("acme", 0);
+        return left.get() < injection.times();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.hcp.testbed.bucket;
 
+import static org.awaitility.Awaitility.await;
+
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -18,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +33,6 @@ final class FaultyProxy implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
     private final ExecutorService connections = Executors.newCachedThreadPool();
     private final List<String> requests = new CopyOnWriteArrayList<>();
-    private final AtomicInteger spoilt = new AtomicInteger();
     private final int target;
     private volatile Function<String, Optional<Fault>> faults = request -> Optional.empty();
 
@@ -71,19 +72,14 @@ final class FaultyProxy implements AutoCloseable {
         return "http://127.0.0.1:" + listener.getLocalPort();
     }
 
-    /** Chooses the fault by the first line of a request, and begins to count anew. */
+    /** Chooses the fault by the first line of a request, and clears the recorded requests. */
     void spoil(Function<String, Optional<Fault>> choice) {
         faults = choice;
         requests.clear();
-        spoilt.set(0);
     }
 
     List<String> requests() {
         return List.copyOf(requests);
-    }
-
-    int spoilt() {
-        return spoilt.get();
     }
 
     private boolean serve(Socket client) throws IOException {
@@ -99,7 +95,6 @@ final class FaultyProxy implements AutoCloseable {
             String line = head.substring(0, head.indexOf('\r'));
             requests.add(line);
             Optional<Fault> fault = faults.apply(line);
-            fault.ifPresent(any -> spoilt.incrementAndGet());
             out.write(fault.isPresent() ? answer(fault.get(), head, body) : forward(head, body));
             if (fault.filter(known -> known == Fault.STALLS || known == Fault.STALLS_HALFWAY)
                     .isPresent()) {
@@ -169,9 +164,13 @@ final class FaultyProxy implements AutoCloseable {
         return text.getBytes(StandardCharsets.ISO_8859_1);
     }
 
+    /** Waits for the requests that are still being relayed, so that none reaches the server later. Close the clients first. */
     @Override
     public void close() throws IOException {
         listener.close();
-        connections.shutdownNow();
+        connections.shutdown();
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofMillis(10))
+                .until(connections::isTerminated);
     }
 }
