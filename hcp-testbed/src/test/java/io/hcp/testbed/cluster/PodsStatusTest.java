@@ -7,6 +7,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.fixture.Goldens;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.gateway.Lease;
@@ -15,19 +16,18 @@ import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** What is asked of an under cluster, and what the status of a tenant says. */
 class PodsStatusTest {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final String OWN = "TenantControlPlane acme";
-    private static final int REPLICAS = 2;
     private static final TenantControlPlane ACME = TenantControlPlane.builder()
             .name("acme")
             .kubernetesVersion("1.35.4")
@@ -82,31 +82,19 @@ class PodsStatusTest {
         return uids;
     }
 
-    /** Each replica costs one more request, to reach it. */
+    /** The list is sorted, because steps run in parallel. A new request shows in the review of the golden file. */
     @Test
-    void apply_newTenant_costsFewRequestsPerObject() {
+    void apply_newTenant_sendsExactlyTheListedRequests() {
         FakeUnderCluster cluster = with(hcp -> hcp.apply(ACME).awaitReady(LIMIT));
-        List<String> counted = cluster.requests().stream()
+        String requests = cluster.requests().stream()
                 .filter(request -> !request.startsWith("watch ") && !request.endsWith(" Event"))
-                .toList();
+                .sorted()
+                .collect(Collectors.joining("\n"));
         long objects = world.objects().keySet().stream()
                 .filter(id -> !id.startsWith("Pod ") && !id.startsWith("PersistentVolumeClaim "))
                 .count();
         assertThat(objects).isEqualTo(18);
-        assertThat(counted)
-                .filteredOn(request -> !request.startsWith("apply ") && !request.startsWith("create "))
-                .containsExactlyInAnyOrder(
-                        "get Namespace",
-                        "get TenantControlPlane",
-                        "list Node",
-                        "list PersistentVolumeClaim",
-                        "list PersistentVolumeClaim",
-                        "list Pod",
-                        "list Secret",
-                        "replace Secret",
-                        "replaceStatus TenantControlPlane",
-                        "replaceStatus TenantControlPlane");
-        assertThat((double) (counted.size() + REPLICAS) / objects).isLessThan(1.75);
+        Goldens.assertMatches(PodsStatusTest.class, "requests-of-a-new-tenant", requests);
     }
 
     /** Where many tenants wait for their pods, an API server can take long to list them. */
