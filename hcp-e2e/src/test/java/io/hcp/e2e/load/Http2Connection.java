@@ -133,7 +133,7 @@ final class Http2Connection {
             return;
         }
         var opening = new Http2StreamChannelBootstrap(channel)
-                .handler(new ResponseHandler(lines, done, () -> closeReason))
+                .handler(new ResponseHandler(lines, done, this))
                 .open();
         var unused = opening.addListener(opened -> {
             if (opened.isSuccess()) {
@@ -160,6 +160,10 @@ final class Http2Connection {
         var unusedClose = done.whenComplete((ignored, failure) -> {
             var unused = stream.close();
         });
+    }
+
+    String closeReason() {
+        return closeReason;
     }
 
     /** Takes no more requests, and closes once the open ones have ended. */

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * fails on a replica that cannot read it. Watches must receive the creation of every object.
  *
  * <p>A failed request is never repeated. Like client-go, the load sends a request again if the server declined it with
- * GOAWAY, and the result counts these.
+ * GOAWAY or because it is shutting down. It does so once, and the result counts these.
  *
  * <pre>{@code
  * try (Load load = Load.start(access, options -> options.newConnections(60))) {

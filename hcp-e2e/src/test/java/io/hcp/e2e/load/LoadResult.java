@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The requests that ended during an interval of a {@link Load}.
  *
- * @param resent how many requests were sent a second time because the server declined them with GOAWAY
+ * @param resent how many requests were sent a second time because the server declined them unprocessed
  */
 public record LoadResult(List<Sample> samples, Duration interval, int resent) {
     public enum Connection {
@@ -107,6 +107,6 @@ public record LoadResult(List<Sample> samples, Duration interval, int resent) {
                         fresh.requests(),
                         longLived.failed().count(),
                         longLived.requests(),
-                        resent == 0 ? "" : " (" + resent + " sent again after GOAWAY)");
+                        resent == 0 ? "" : " (" + resent + " declined and sent again)");
     }
 }

@@ -29,7 +29,7 @@ class LoadResultTest {
         assertThat(result.lastFailure()).isEqualTo(ofSeconds(2));
         assertThat(result)
                 .hasToString(
-                        "1 of 3 requests failed on new connections and 0 of 1 on long-lived ones (1 sent again after GOAWAY)");
+                        "1 of 3 requests failed on new connections and 0 of 1 on long-lived ones (1 declined and sent again)");
     }
 
     @Test

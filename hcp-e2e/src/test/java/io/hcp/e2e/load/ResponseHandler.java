@@ -13,27 +13,31 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /** Reads the response on one HTTP/2 stream, line by line. */
 final class ResponseHandler extends SimpleChannelInboundHandler<Http2StreamFrame> {
+    private static final int TOO_MANY_REQUESTS = 429;
+
     private final Consumer<String> lines;
     private final CompletableFuture<Void> done;
-    private final Supplier<String> closeReason;
+    private final Http2Connection connection;
     private final StringBuilder buffer = new StringBuilder();
     private int status;
 
-    /** The server announced with GOAWAY that it did not process the request, so it is safe to send it again. */
+    /**
+     * The server declined the request without processing it: with GOAWAY, or with status 429 because it is shutting down.
+     * A 429 for overload is an ordinary failure.
+     */
     static final class NotProcessedException extends IOException {
         NotProcessedException() {
-            super("not processed before GOAWAY");
+            super("declined by the server");
         }
     }
 
-    ResponseHandler(Consumer<String> lines, CompletableFuture<Void> done, Supplier<String> closeReason) {
+    ResponseHandler(Consumer<String> lines, CompletableFuture<Void> done, Http2Connection connection) {
         this.lines = lines;
         this.done = done;
-        this.closeReason = closeReason;
+        this.connection = connection;
     }
 
     @Override
@@ -65,6 +69,11 @@ final class ResponseHandler extends SimpleChannelInboundHandler<Http2StreamFrame
     }
 
     private void end() {
+        if (status == TOO_MANY_REQUESTS && buffer.indexOf("The apiserver is shutting down") >= 0) {
+            connection.retire();
+            done.completeExceptionally(new NotProcessedException());
+            return;
+        }
         if (!isSuccess()) {
             done.completeExceptionally(new IOException(
                     "status " + status + ": " + buffer.toString().strip()));
@@ -94,6 +103,6 @@ final class ResponseHandler extends SimpleChannelInboundHandler<Http2StreamFrame
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        done.completeExceptionally(new IOException(closeReason.get()));
+        done.completeExceptionally(new IOException(connection.closeReason()));
     }
 }

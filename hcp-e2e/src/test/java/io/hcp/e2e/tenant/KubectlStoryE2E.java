@@ -1,10 +1,10 @@
 package io.hcp.e2e.tenant;
 
-import io.hcp.core.fixture.Goldens;
 import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.hcp.core.fixture.Goldens;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.pods.SharedCluster;
@@ -13,16 +13,12 @@ import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +84,8 @@ class KubectlStoryE2E {
         until("beta", "Ready", "Serving");
         remove("beta.yaml", "beta is not needed any more");
         remove("acme.yaml", "nor is acme");
-        Goldens.assertMatches(KubectlStoryE2E.class, "kubectl-story", story.toString().strip());
+        Goldens.assertMatches(
+                KubectlStoryE2E.class, "kubectl-story", story.toString().strip());
         Figure.publish(
                 reporter,
                 "7 commits, each carried out by itself; status and events are as committed, nothing repeats unaggregated");
@@ -185,6 +182,4 @@ class KubectlStoryE2E {
         words.addAll(List.of(arguments));
         CommandLine.run(LIMIT, Map.of(), words).orThrow();
     }
-
-    
 }
