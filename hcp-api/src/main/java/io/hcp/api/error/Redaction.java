@@ -22,18 +22,18 @@ public final class Redaction {
             new Rule("LS0tLS1CRUdJTi[A-Za-z0-9+/=]+", HIDDEN), // PEM in base64, as in Secrets and kubeconfigs
             new Rule("(?<![\\w-])eyJ[\\w-]{8,}+\\.[\\w-]++\\.[\\w-]*", HIDDEN), // a JSON Web Token
             new Rule("(?<![\\w./-])[a-z0-9]{6}\\.[a-z0-9]{16}(?![\\w/-]|\\.\\w)", HIDDEN), // a bootstrap token
-            new Rule("(?<=://)(?!/)\\S{1,512}@(?!sha\\d)", "...@"),
-            new Rule("(?i)(?<=password=)(?!\\(not shown)[^\\s&\"]+", HIDDEN));
+            new Rule("(?<=://)(?!/)[^\\s\"]{1,512}@(?!sha\\d)", "...@"),
+            new Rule("(?i)(?<=password=)(?!\\(not shown|<\\()(?:'[^']*+'|[^\\s&\"]+)", HIDDEN));
 
     /** Forms that could be mistaken in a sentence, but not in a value that the user wrote. */
     private static final List<Rule> IN_VALUES = List.of(
             new Rule("(?is)\\A.*private key-.*", PRIVATE_KEY),
             new Rule("(?s)\\A.*(?:client-key-data|current-context).*", "(kubeconfig)"),
             new Rule(
-                    "(?is)((?:password|passwd|token|secret|(?:secret|access|api)[-_]?key)(?:[\"']:|:\\s|\\s?=)\\s*+|\\bBearer )"
+                    "(?is)((?:password|passwd|token|secret|(?:secret|access|api)[-_]?key)(?:[\"']:|:\\s|\\s?=(?!=))\\s*+|\\bBearer )"
                             + "(?![{\\[]|true\\b|false\\b).+",
                     "$1" + HIDDEN),
-            new Rule("\\A[^\\s:/@]++:(?!//)\\S{1,512}@(?!sha\\d)", "...@"));
+            new Rule("\\A[^\\s:/@]++:(?!//)\\S{1,512}@(?=[\\w.-]++[:/])(?!sha\\d)", "...@"));
 
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/_-]{32,}+=*");
 
@@ -72,10 +72,11 @@ public final class Redaction {
                 .replaceAll(run -> isRandom(run.group()) ? HIDDEN : Matcher.quoteReplacement(run.group()));
     }
 
-    /** About two fifths of random base64 are capitals, and as many are small letters. Names, paths and digests have far fewer of one. */
+    /** About two fifths of random base64 are capitals, and as many are small letters. Names, paths and digests have far fewer of one, or many hyphens. */
     private static boolean isRandom(String run) {
         long least = run.length() / 5;
         return run.chars().anyMatch(Character::isDigit)
+                && run.chars().filter(letter -> letter == '-' || letter == '_').count() * 8 < run.length()
                 && run.chars().filter(Character::isUpperCase).count() >= least
                 && run.chars().filter(Character::isLowerCase).count() >= least;
     }

@@ -22,7 +22,8 @@ class RedactionTest {
                 "eyJhbGciOiJSUzI1NiJ9.hunter2.c2ln",
                 "abcdef.hunter2123456789",
                 "postgres://admin:a/b@hunter2@db.example:5432/db",
-                "host=db password=hunter2"
+                "host=db password=hunter2",
+                "host=db password='a b hunter2'"
             })
     void text_withACredential_isShownByNoType(String secret) {
         String text = "field is \"" + secret + "\"";
@@ -63,10 +64,21 @@ class RedactionTest {
                 "tenant.t234bcdfghjkmnpq.example.com",
                 "StructuredAuthenticationConfigurationV1beta1",
                 "ServiceAccountToken=true",
+                "oidc:jane@example.com",
+                "ELBSecurityPolicy-TLS13-1-2-2021-06",
+                "claims.token == 'a'",
+                "{\"url\":\"https://issuer.example\",\"user\":\"ops@example.com\"}",
                 "{\"secret\": {\"secretName\": \"mine\"}}"
             })
     void ofValue_ordinaryValue_isKept(String value) {
         assertThat(Redaction.ofValue(value)).isEqualTo(value);
+    }
+
+    @Test
+    void ofMessage_commandThatCopiesAPassword_isKept() {
+        String command = "kubectl create secret generic login --from-file=password=<(kubectl get secret old)";
+
+        assertThat(Redaction.ofMessage(command)).isEqualTo(command);
     }
 
     @Test
