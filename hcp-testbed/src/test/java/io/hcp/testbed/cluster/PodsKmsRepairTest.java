@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hcp.api.Condition;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.Rotation;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotFile;
@@ -16,6 +17,7 @@ import io.hcp.testbed.fake.InMemoryPods;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -151,6 +153,32 @@ class PodsKmsRepairTest extends RemediedPods {
         restore("acme", snapshot);
 
         assertThat(condition()).isEqualTo(IN_DOUBT);
+    }
+
+    @Test
+    void condition_resourceAdded_isFalseUntilTheRotation() {
+        create(KMS);
+
+        apply(encrypting("secrets", "configmaps"));
+        assertThat(condition()).isEqualTo(IN_DOUBT);
+
+        reEncrypt();
+        assertThat(condition()).isEqualTo(RE_ENCRYPTED);
+    }
+
+    @Test
+    void condition_resourceRemovedAndAddedAgain_isFalseOnlyThen() {
+        create(encrypting("secrets", "configmaps"));
+
+        apply(encrypting("secrets"));
+        assertThat(condition()).isEqualTo("absent");
+
+        apply(encrypting("secrets", "configmaps"));
+        assertThat(condition()).isEqualTo(IN_DOUBT);
+    }
+
+    private static TenantControlPlane encrypting(String... resources) {
+        return KMS.withKubernetes(k -> k.encryptionAtRest(e -> e.kms(true).resources(List.of(resources))));
     }
 
     @Test

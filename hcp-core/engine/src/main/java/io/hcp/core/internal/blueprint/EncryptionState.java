@@ -105,7 +105,8 @@ public record EncryptionState(List<String> keys, List<String> resources) {
         return new EncryptionState(Stream.concat(writing.stream(), spare).toList(), resources);
     }
 
-    static List<String> resourcesOf(EncryptionAtRest wanted) {
+    /** {@return the resources that a spec encrypts, sorted} */
+    public static List<String> resourcesOf(EncryptionAtRest wanted) {
         return wanted.resources().isEmpty()
                 ? List.of(DEFAULT_RESOURCE)
                 : wanted.resources().stream().sorted().toList();

@@ -84,7 +84,7 @@ final class Credentials {
         markServed(made, false);
         if (KmsCoverage.writesWithKms(tenant)) {
             made.computeIfPresent(
-                    cache.names().authority(Authority.CLUSTER), (name, secret) -> KmsCoverage.marked(secret));
+                    cache.names().authority(Authority.CLUSTER), (name, secret) -> KmsCoverage.marked(secret, tenant));
         }
         made.values().forEach(this::create);
         cache.made(new SecretTexts(cache.names(), made), fresh);

@@ -3,19 +3,22 @@ package io.hcp.core.internal.cluster;
 import io.hcp.api.Condition;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.OwnObject;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
+import java.util.List;
 import java.util.Optional;
 
 /**
  * Tracks whether all objects of a KMS tenant are known to be encrypted, and publishes condition {@code StoredObjectsEncrypted}.
  *
  * <p>The evidence is an annotation on the Secret of the cluster CA, which outlives the status and a deletion with policy {@code Retain}.
- * It is set when a tenant is created with KMS and after a re-encryption. A tenant without it may have unencrypted objects.
+ * It lists the encrypted resources, and is set when a tenant is created with KMS and after a re-encryption.
+ * A tenant without it may have unencrypted objects.
  */
 record KmsCoverage(TenantCache cache, UnderCluster cluster, Time time) {
     private static final String COVERED = "hcp.io/kms-covered";
@@ -25,7 +28,7 @@ record KmsCoverage(TenantCache cache, UnderCluster cluster, Time time) {
             Condition.Status.FALSE,
             "ReEncryptionNeeded",
             "objects may be stored unencrypted: the tenant was managed by a library version that wrote in plaintext during rollouts,"
-                    + " was restored, or has run without KMS. Remedy: rotate key EncryptionKeys, with rotations().start(...) or a"
+                    + " was restored, or has run without KMS for some resources. Remedy: rotate key EncryptionKeys, with rotations().start(...) or a"
                     + " TenantOperation with spec.rotate.keys [EncryptionKeys]");
 
     private static final Condition RE_ENCRYPTED = new Condition(
@@ -42,8 +45,15 @@ record KmsCoverage(TenantCache cache, UnderCluster cluster, Time time) {
     }
 
     /** Returns the Secret of the cluster CA with the evidence. */
-    static ClusterObject marked(ClusterObject authority) {
-        return authority.with("true", "metadata", "annotations", COVERED);
+    static ClusterObject marked(ClusterObject authority, TenantControlPlane tenant) {
+        return marked(
+                authority,
+                EncryptionState.resourcesOf(
+                        tenant.kubernetes().encryptionAtRest().orElseThrow()));
+    }
+
+    private static ClusterObject marked(ClusterObject authority, List<String> resources) {
+        return authority.with(String.join(",", resources), "metadata", "annotations", COVERED);
     }
 
     /** Publishes the condition. Call it before a rollout, which hides that replicas have run without KMS. */
@@ -59,6 +69,7 @@ record KmsCoverage(TenantCache cache, UnderCluster cluster, Time time) {
         if (runsWithoutKms()) {
             reset(lease);
         }
+        followResources(lease, own.get().object());
         Optional<ClusterObject> authority = cache.clusterAuthority();
         if (own.get().object().object("spec", "kubernetes").get("encryptionAtRest") == null) {
             status().remove(lease, Condition.STORED_OBJECTS_ENCRYPTED);
@@ -69,6 +80,22 @@ record KmsCoverage(TenantCache cache, UnderCluster cluster, Time time) {
                         .isPresent()) {
             status().set(lease, RE_ENCRYPTED);
         }
+    }
+
+    /** Existing objects of an added resource are unencrypted, and so are new objects of a removed one. The spec may be invalid. */
+    private void followResources(Lease lease, ClusterObject tenant) {
+        List<String> listed = tenant.texts("spec", "kubernetes", "encryptionAtRest", "resources");
+        List<String> desired = EncryptionState.resourcesOf(
+                EncryptionAtRest.builder().resources(listed).build());
+        cache.clusterAuthority().filter(KmsCoverage::isMarked).ifPresent(authority -> {
+            List<String> covered =
+                    List.of(authority.annotation(COVERED).orElseThrow().split(",", -1));
+            if (!covered.contains("*.*") && !covered.containsAll(desired)) {
+                reset(lease);
+            } else if (!covered.equals(desired)) {
+                store(lease, marked(authority, desired));
+            }
+        });
     }
 
     /** Of a tenant at rest, the cache has only the version of the Deployment. */
@@ -83,7 +110,8 @@ record KmsCoverage(TenantCache cache, UnderCluster cluster, Time time) {
         if (writesWithKms(cache.resource().record().spec())) {
             cache.clusterAuthority()
                     .filter(secret -> !isMarked(secret))
-                    .ifPresent(secret -> store(lease, marked(secret)));
+                    .ifPresent(secret -> store(
+                            lease, marked(secret, cache.resource().record().spec())));
             update(lease);
         }
     }
