@@ -18,6 +18,7 @@ import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.progress.ListenerDispatch;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
+import io.hcp.testbed.fake.UnderWorld;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -188,7 +189,7 @@ class PodsForeignSecretsTest extends RemediedPods {
         assertThatThrownBy(this::reconcile).hasMessageContaining("SecretOfAnother");
         world.destroy("Deployment acme");
 
-        maintainOnce();
+        maintainOnce(world);
 
         assertThat(podTemplate()).doesNotContain(FOREIGN);
     }
@@ -199,13 +200,13 @@ class PodsForeignSecretsTest extends RemediedPods {
         edit(OWN, own -> own.with("1.20.0", "spec", "kubernetes", "version"));
         world.destroy("Deployment acme");
 
-        assertThatThrownBy(this::maintainOnce).isInstanceOf(InvalidSpecException.class);
+        assertThatThrownBy(() -> maintainOnce(world)).isInstanceOf(InvalidSpecException.class);
 
         assertThat(world.objects()).doesNotContainKey("Deployment acme");
     }
 
     /** Unlike {@code reconcile}, this falls back to the spec that was reconciled last. */
-    private void maintainOnce() {
+    static void maintainOnce(UnderWorld world) {
         FakeUnderCluster cluster = world.open();
         try (Engine engine = new Engine(
                 new ClusterBackend(cluster, cluster.time(), new Random(1)), new ListenerDispatch(HcpListener.NONE))) {

@@ -61,6 +61,29 @@ class PodsWithoutStorageTest extends RequestedPods {
     }
 
     @Test
+    @Tag("remedy")
+    void revocation_namedCertificateIsMissing_isDoneAndTheTenantIsBlockedUntilItExists() {
+        String tenant = "TenantControlPlane acme";
+        answeringWithoutStorage();
+        world.applyAsOther(
+                object(tenant).orElseThrow().with(List.of("public"), "spec", "networkProfile", "namedCertificates"));
+        rest(Duration.ofMinutes(1));
+        assertThat(status(tenant, "phase")).isEqualTo("Blocked");
+
+        ask("rotate", Map.of("revoke", true));
+        rest(Duration.ofMinutes(1));
+        PodsForeignSecretsTest.maintainOnce(world);
+        rest(Duration.ofMinutes(1));
+        assertThat(status(OPERATION, "phase")).isEqualTo("Done");
+
+        world.applyAsOther(UserCertificate.secret("public", "console.acme.example"));
+        rest(Duration.ofMinutes(20));
+        assertThat(status(tenant, "phase")).isEqualTo("Ready");
+        assertThat(object("Deployment acme").orElseThrow().object("spec").toString())
+                .contains("secretName=public");
+    }
+
+    @Test
     void upgrade_withoutStorageAndWithoutSnapshot_isDone() {
         answeringWithoutStorage();
 

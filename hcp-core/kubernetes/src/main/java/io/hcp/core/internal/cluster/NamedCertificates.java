@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Checks the certificates that users provide for names of the API server. Its pods mount these Secrets, including their keys. */
 record NamedCertificates(UnderCluster cluster, Time time) {
@@ -55,15 +56,13 @@ record NamedCertificates(UnderCluster cluster, Time time) {
 
     private void require(NetworkProfile network, List<String> mounted, boolean sameHostname) {
         Map<String, ClusterObject> secrets = readUnowned(network, mounted);
-        ProvidedSecrets provided = new ProvidedSecrets(cluster, time);
         for (int i = 0; i < network.namedCertificates().size(); i++) {
             String path = path(i);
             String name = network.namedCertificates().get(i);
             if (sameHostname && mounted.contains(name)) {
                 continue;
             }
-            ClusterObject secret = Optional.ofNullable(secrets.get(name)).orElseThrow(() -> provided.missing(name));
-            X509Certificate certificate = certificate(path, name, provided.entries(secret));
+            X509Certificate certificate = certificate(path, name, secrets.get(name));
             network.hostname().filter(host -> isFor(certificate, host)).ifPresent(host -> {
                 throw new InvalidSpecException(Problem.of(
                         "CertificateOfEndpoint",
@@ -134,11 +133,19 @@ record NamedCertificates(UnderCluster cluster, Time time) {
                 .toList();
     }
 
-    private static X509Certificate certificate(String path, String secret, UnaryOperator<String> entries) {
-        String certificate = entries.apply("tls.crt");
-        String key = entries.apply("tls.key");
+    /** Each fault is a refusal, so that the status shows it and the tenant is still reconciled by its last spec. */
+    private X509Certificate certificate(String path, String secret, @Nullable ClusterObject found) {
+        if (found == null) {
+            throw new InvalidSpecException(Problem.of(
+                    "SecretMissing",
+                    path,
+                    secret,
+                    "Secret %s is not in %s: create it, or name another one".formatted(secret, cluster.name())));
+        }
+        UnaryOperator<String> entries = new ProvidedSecrets(cluster, time).entries(found);
         try {
-            return Credential.parse(certificate, key).certificate();
+            return Credential.parse(entries.apply("tls.crt"), entries.apply("tls.key"))
+                    .certificate();
         } catch (HcpException e) {
             throw new InvalidSpecException(Problem.of(
                     "CertificateInvalid",
