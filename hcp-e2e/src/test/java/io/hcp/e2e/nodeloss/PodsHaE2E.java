@@ -294,6 +294,9 @@ class PodsHaE2E {
             assertThat(result.failedShare())
                     .as("share of failed requests")
                     .isLessThanOrEqualTo(Bounds.of("pods-ha.max-failed-share"));
+            assertThat(result.on(LoadResult.Connection.NEW).longestWait())
+                    .as("longest wait of a client that retries")
+                    .isLessThanOrEqualTo(Bounds.seconds("pods-ha.max-wait-seconds"));
             assertThat(result.lastFailure())
                     .as("last failure")
                     .isLessThanOrEqualTo(Bounds.seconds("pods-ha.max-last-failure-seconds"));

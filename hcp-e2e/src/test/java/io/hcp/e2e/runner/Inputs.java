@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 
 /**
  * Computes a digest of what the result of a scenario depends on: the main sources and POMs of all modules, the chart, the
- * scenario's bounds, and its test code with the fixtures and resources that this code names.
+ * scenario's bounds, and its test code with the fixtures, resources, pages and examples that this code names.
  */
 final class Inputs {
     private static final Pattern PRODUCT =
@@ -62,6 +62,7 @@ final class Inputs {
                 pending.addAll(references.computeIfAbsent(file, this::referencedClasses));
             }
         }
+        List.copyOf(used).forEach(source -> used.addAll(executedFiles(source)));
         String resources =
                 "hcp-e2e/src/test/resources/" + packageOf(scenarioClass).replace('.', '/');
         files.stream().filter(file -> file.startsWith(resources)).forEach(used::add);
@@ -69,6 +70,17 @@ final class Inputs {
         digest.update(product);
         digest.update(bounds.toString().getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().formatHex(digest.digest(), 0, 8);
+    }
+
+    /** Returns the pages and example projects that a source file names, since scenarios execute them. */
+    private List<String> executedFiles(String source) {
+        String text = Checkout.read(top.resolve(source));
+        return files.stream()
+                .filter(file -> (file.startsWith("examples/")
+                                && file.indexOf('/', "examples/".length()) > 0
+                                && text.contains("\"examples\""))
+                        || (file.startsWith("docs/") && text.contains('"' + file.substring("docs/".length()) + '"')))
+                .toList();
     }
 
     /** Returns the imports of a source file, and each capitalized word as a class of the same package. */

@@ -26,11 +26,12 @@ class InputsTest {
             hcp-testbed/src/test/java/io/hcp/testbed/OtherTest.java,  false
             hcp-pki/target/src/main/Generated.java,                   false
             hcp-e2e/results/start.yaml,                               false
+            docs/install.md,                                          true
             docs/measurements.md,                                     false
             """)
     void digest_afterAFileChanged_changesOnlyForAnInput(String file, boolean changes, @TempDir Path top)
             throws IOException {
-        write(top.resolve(SUITE + "StartE2E.java"), "class StartE2E { Neighbour neighbour; }");
+        write(top.resolve(SUITE + "StartE2E.java"), "class StartE2E { Neighbour neighbour = run(\"install.md\"); }");
         write(top.resolve(SUITE + "Neighbour.java"), "import io.hcp.testbed.Fixture;");
         String before = digest(top, "max=1");
 

@@ -1,9 +1,9 @@
 package io.hcp.e2e.runner;
 
-import io.hcp.e2e.support.pods.SharedCluster;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The program behind {@code examples/run e2e}. */
@@ -46,15 +46,14 @@ final class Main {
                 ScenarioClass.all().stream().collect(Collectors.toMap(ScenarioClass::name, scenario -> scenario));
         ScenarioRunner runner = new ScenarioRunner();
         int failed = 0;
-        try {
-            for (Measurement scenario : selected) {
-                if (!runner.run(Objects.requireNonNull(classes.get(scenario.name())), scenario.inputs())) {
-                    failed++;
-                }
-                new Report(Measurement.all()).write();
+        for (int i = 0; i < selected.size(); i++) {
+            Measurement scenario = selected.get(i);
+            Optional<ScenarioClass> next =
+                    selected.stream().skip(i + 1L).findFirst().map(one -> classes.get(one.name()));
+            if (!runner.run(Objects.requireNonNull(classes.get(scenario.name())), scenario.inputs(), next)) {
+                failed++;
             }
-        } finally {
-            SharedCluster.stop();
+            new Report(Measurement.all()).write();
         }
         System.out.printf("e2e: %d passed, %d failed%n", selected.size() - failed, failed);
         return failed == 0 ? 0 : 1;

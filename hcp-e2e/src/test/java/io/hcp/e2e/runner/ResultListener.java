@@ -29,13 +29,10 @@ final class ResultListener implements TestExecutionListener {
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         switch (result.getStatus()) {
             case ABORTED -> executionSkipped(test, summary(result.getThrowable().orElseThrow()));
-            case FAILED -> {
-                Throwable failure = result.getThrowable().orElseThrow();
-                failures.add(
-                        "Failed: `" + test.getDisplayName().replaceFirst("\\(.*\\)$", "") + "`: " + summary(failure));
-                System.out.println("  failed   " + test.getDisplayName());
-                failure.printStackTrace(System.out);
-            }
+            case FAILED ->
+                fail(
+                        test.getDisplayName().replaceFirst("\\(.*\\)$", ""),
+                        result.getThrowable().orElseThrow());
             case SUCCESSFUL -> {
                 if (test.isTest()) {
                     passed++;
@@ -49,6 +46,16 @@ final class ResultListener implements TestExecutionListener {
     public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
         Optional.ofNullable(entry.getKeyValuePairs().get(Figure.FIGURE)).ifPresent(figures::add);
         Optional.ofNullable(entry.getKeyValuePairs().get(Figure.MISSED_GOAL)).ifPresent(missedGoals::add);
+    }
+
+    void fail(String test, Throwable failure) {
+        failures.add("Failed: `" + test + "`: " + summary(failure));
+        System.out.println("  failed   " + test);
+        failure.printStackTrace(System.out);
+    }
+
+    boolean hasPassed() {
+        return outcome().filter(known -> known != Result.Outcome.FAILED).isPresent();
     }
 
     /** Returns the outcome, or nothing if tests were skipped: an incomplete run is no result. */

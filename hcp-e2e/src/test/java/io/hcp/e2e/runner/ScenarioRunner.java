@@ -24,11 +24,12 @@ final class ScenarioRunner {
 
     private final String commit = Checkout.commit();
 
-    /** Returns false if the scenario failed or could not run. A missed goal is recorded, but is no failure. */
-    boolean run(ScenarioClass scenario, String inputs) {
-        if (!scenario.sharesCluster()) {
-            SharedCluster.stop();
-        }
+    /**
+     * Returns false if the scenario failed or could not run. A missed goal is recorded, but is no failure.
+     *
+     * @param next the scenario that follows, which may need the shared under cluster
+     */
+    boolean run(ScenarioClass scenario, String inputs, Optional<ScenarioClass> next) {
         if (scenario.isolated() && !Boolean.getBoolean(ISOLATED)) {
             return runIsolated(scenario);
         }
@@ -41,6 +42,15 @@ final class ScenarioRunner {
                                 .selectors(DiscoverySelectors.selectClass(scenario.type()))
                                 .build(),
                         listener);
+        // A scenario that failed must not pass its cluster on. What the cluster leaves behind is this scenario's
+        // failure.
+        if (!listener.hasPassed() || next.filter(ScenarioClass::sharesCluster).isEmpty()) {
+            try {
+                SharedCluster.stop();
+            } catch (RuntimeException | AssertionError e) {
+                listener.fail("removal of the under cluster", e);
+            }
+        }
         long seconds = Math.max(1, Duration.ofNanos(System.nanoTime() - start).toSeconds());
         Optional<Result.Outcome> outcome = listener.outcome();
         String date = LocalDate.now(ZoneOffset.UTC).toString();
@@ -56,11 +66,7 @@ final class ScenarioRunner {
                         "; ",
                         Stream.concat(listener.figures().stream(), listener.problems().stream())
                                 .toList()));
-        boolean passed = outcome.isPresent() && outcome.get() != Result.Outcome.FAILED;
-        if (!passed) {
-            SharedCluster.stop(); // the next scenario must not inherit what this one left
-        }
-        return passed;
+        return listener.hasPassed();
     }
 
     private static boolean runIsolated(ScenarioClass scenario) {
