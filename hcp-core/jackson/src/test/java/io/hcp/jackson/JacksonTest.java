@@ -19,6 +19,7 @@ import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.api.error.Redaction;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.KubeconfigRequest;
 import io.hcp.api.model.KubernetesVersion;
@@ -176,6 +177,7 @@ class JacksonTest {
                         .filter(type ->
                                 !type.isInterface() && !type.getSimpleName().equals("Builder"))
                         .filter(type -> !type.isAssignableTo(Throwable.class))
+                        .filter(type -> !type.isEquivalentTo(Redaction.class)) // has no instances
                         .filter(type -> !type.getPackageName().endsWith(".spi"))
                         .<Class<?>>map(JavaClass::reflect)
                         .toList();
