@@ -84,7 +84,7 @@ class SecurityE2E {
             });
             load.awaitWrites(10);
             load.stop();
-            Map<String, Long> stored = KmsPlugin.countByKey(operator.tenant("acme"), "/secrets/default/load-");
+            Map<String, Long> stored = KmsPlugin.countByKey(operator.tenant("acme"), "secrets/default/load-");
 
             Figure.publish(
                     reporter,
