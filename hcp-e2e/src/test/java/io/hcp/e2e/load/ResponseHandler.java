@@ -70,8 +70,7 @@ final class ResponseHandler extends SimpleChannelInboundHandler<Http2StreamFrame
 
     private void end() {
         if (status == TOO_MANY_REQUESTS && buffer.indexOf("The apiserver is shutting down") >= 0) {
-            connection.retire();
-            done.completeExceptionally(new NotProcessedException());
+            decline();
             return;
         }
         if (!isSuccess()) {
@@ -85,11 +84,17 @@ final class ResponseHandler extends SimpleChannelInboundHandler<Http2StreamFrame
         done.complete(null);
     }
 
+    /** Retires the connection first, because the request is sent again as soon as it fails. */
+    private void decline() {
+        connection.retire();
+        done.completeExceptionally(new NotProcessedException());
+    }
+
     /** Netty passes GOAWAY only to the streams that the server has not processed. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof Http2GoAwayFrame) {
-            done.completeExceptionally(new NotProcessedException());
+            decline();
         } else if (event instanceof Http2ResetFrame reset) {
             done.completeExceptionally(new IOException("the stream was reset with code " + reset.errorCode()));
         }
