@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "6b464f8d"
-inputs: "bc8d0261feb896c5"
+commit: "8701754f"
+inputs: "b91c2e4b679f3a96"
 date: "2026-12-26"
 hardware: "2 cores, 24 GiB"
-seconds: 351
+seconds: 460
 figures:
-- "in the rollout 0 of 741 requests failed on new connections and 0 of 741 on long-lived\
-  \ ones (2 declined and sent again)"
-- "all 76 acknowledged writes were stored and reached all watches"
+- "in the rollout 0 of 1323 requests failed on new connections and 0 of 1323 on long-lived\
+  \ ones (3 declined and sent again)"
+- "all 134 acknowledged writes were stored and reached all watches"
 problems: []
