@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "8701754f"
+commit: "45bffdcc"
 inputs: "b91c2e4b679f3a96"
 date: "2026-12-26"
 hardware: "2 cores, 24 GiB"
-seconds: 460
+seconds: 326
 figures:
-- "in the rollout 0 of 1323 requests failed on new connections and 0 of 1323 on long-lived\
-  \ ones (3 declined and sent again)"
-- "all 134 acknowledged writes were stored and reached all watches"
+- "in the rollout 0 of 802 requests failed on new connections and 0 of 802 on long-lived\
+  \ ones (4 declined and sent again)"
+- "all 82 acknowledged writes were stored and reached all watches"
 problems: []
