@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Computes the steps of a rotation of CAs and the service-account key in memory. Use this class if the storage can
- * write all resulting files atomically. For a directory, see {@link PkiRotation}. Immutable and thread-safe.
+ * Computes the steps of a rotation of CAs and the service-account key in memory. The caller must write all
+ * resulting files atomically. Immutable and thread-safe.
  *
  * @param pki the CAs and keys; leaf certificates are dropped from the results
  */

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.plan;
 
-import io.hcp.api.model.DeletionPolicy;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
 import java.util.Map;
@@ -35,8 +34,6 @@ public interface ObservedTenant {
      * the tenant can be recreated.
      */
     default boolean retainsData() {
-        return record().flatMap(known -> known.spec().lifecycle().deletionPolicy())
-                .filter(DeletionPolicy.RETAIN::equals)
-                .isPresent();
+        return record().filter(TenantRecord::retainsData).isPresent();
     }
 }

@@ -5,11 +5,9 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.DataStoreProfile;
-import io.hcp.api.model.DeletionPolicy;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -107,7 +105,7 @@ public record SnapshotHead(
     }
 
     private static String finishDeletion(TenantRecord tenant) {
-        return tenant.spec().lifecycle().deletionPolicy().equals(Optional.of(DeletionPolicy.RETAIN))
+        return tenant.retainsData()
                 ? "call delete(\"%s\") again to finish the deletion, then apply the tenant with tenantId %s to recover its data"
                         .formatted(
                                 tenant.spec().name(), tenant.spec().tenantId().orElse("(none)"))

@@ -164,6 +164,11 @@ public record TenantRecord(
                 spec, ports, encryption, renderRevision, servedVersion, bootstrapped, changed, deleting, restoring);
     }
 
+    /** Returns whether the deletion policy is {@code Retain}. */
+    public boolean retainsData() {
+        return spec.lifecycle().deletionPolicy().equals(Optional.of(DeletionPolicy.RETAIN));
+    }
+
     /**
      * Returns whether a final snapshot is taken when the tenant is deleted. No snapshot is taken of a partly restored
      * tenant.

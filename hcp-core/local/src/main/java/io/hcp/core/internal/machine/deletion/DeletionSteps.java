@@ -27,24 +27,22 @@ public record DeletionSteps(
     LocalStep markDeleting(ObservedMachineTenant observed) {
         return LocalStep.of(StepTitles.MARK_DELETING, Duration.ofMillis(100), context -> {
                     records.edit(context.lease(), TenantRecord::asDeleting);
-                    if (!observed.retainsData()) {
-                        requireNothingToRetain(records.require());
+                    TenantRecord tenant = records.require();
+                    if (tenant.retainsData() && !observed.retainsData()) {
+                        requireNothingToRetain(tenant);
                     }
                     return "deletion policy "
-                            + records.require()
-                                    .spec()
-                                    .lifecycle()
-                                    .deletionPolicy()
-                                    .map(Object::toString)
-                                    .orElse("Delete");
+                            + tenant.spec().lifecycle().deletionPolicy().orElse(DeletionPolicy.DELETE);
                 })
                 .withIrreversible(observed.retainsData() ? Optional.empty() : Optional.of(Irreversible.DELETION));
     }
 
-    /** Forces a new plan if the policy is Retain, and files exist that the planner did not see. */
+    /**
+     * Forces a new plan if files exist that the planner did not see. A shared datastore need not be asked: a tenant
+     * has its CAs before it stores anything there.
+     */
     private void requireNothingToRetain(TenantRecord tenant) {
-        if (tenant.spec().lifecycle().deletionPolicy().equals(Optional.of(DeletionPolicy.RETAIN))
-                && (gateways.certificates().exist() || gateways.storage().hasDatastore())) {
+        if (gateways.certificates().exist() || gateways.storage().hasDatastore()) {
             throw new HcpException(
                     ErrorKind.CONFLICT,
                     "tenant \"%s\" has files to retain that were not seen when its deletion was planned"
