@@ -9,13 +9,13 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
+import io.hcp.testbed.FreePorts;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.stored.EarlierPrograms;
 import io.hcp.testbed.under.UnderCluster;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -99,7 +99,7 @@ class EarlierProgramsE2E {
         try (UnderCluster cluster = UnderCluster.start(options -> options.nodes(1));
                 Kubectl kubectl = new Kubectl(cluster.kubeconfig())) {
             String unused = kubectl.run("create", "namespace", "tenants").orThrow();
-            int port = freePort();
+            int port = FreePorts.next();
             Process operator = programs.start(
                     Map.of("KUBECONFIG", cluster.kubeconfigFile().toString()),
                     EXAMPLES + "Operator",
@@ -151,12 +151,6 @@ class EarlierProgramsE2E {
                 .name("acme")
                 .kubernetesVersion(Programs.KUBERNETES_VERSION)
                 .build();
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
     }
 
     private static String metrics(int port) throws InterruptedException {

@@ -5,8 +5,8 @@ import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.CertificateUsage;
 import io.hcp.pki.Credential;
 import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.FreePorts;
 import io.hcp.testbed.Programs;
-import io.hcp.testbed.etcd.EtcdProcess;
 import io.hcp.testbed.kamaji.KamajiFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +37,7 @@ final class RecordedEtcd implements AutoCloseable {
                 new GZIPInputStream(Files.newInputStream(KamajiFiles.tenant().resolve("etcd.db.gz")))) {
             Files.copy(in, snapshot);
         }
-        String peer = "http://127.0.0.1:" + EtcdProcess.freePort();
+        String peer = "http://127.0.0.1:" + FreePorts.next();
         List<String> member = List.of(
                 "--data-dir=" + directory.resolve("data"),
                 "--initial-cluster=default=" + peer,

@@ -7,8 +7,8 @@ import io.hcp.datastore.s3.S3BucketBuilder;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.Credential;
+import io.hcp.testbed.FreePorts;
 import io.hcp.testbed.Programs;
-import io.hcp.testbed.etcd.EtcdProcess;
 import io.hcp.testbed.under.host.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +36,7 @@ public final class ObjectStore implements AutoCloseable {
     private static final String USER = "tester";
 
     private final String host;
-    private final int port = EtcdProcess.freePort();
+    private final int port = FreePorts.next();
     private final Path directory;
     private final String secret = UUID.randomUUID().toString();
     private final List<String> options = new ArrayList<>();

@@ -11,14 +11,12 @@ import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.CertificateUsage;
 import io.hcp.pki.Credential;
 import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.FreePorts;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.contract.ContractEtcd;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +30,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,18 +39,13 @@ import org.jspecify.annotations.Nullable;
 public final class EtcdProcess implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String LOCALHOST = "127.0.0.1";
-    private static final int FIRST_PORT = 10_000;
-    private static final int PORTS = 10_000;
-
-    /** Starts at a random offset, so that test JVMs that run in parallel use different parts of the range. */
-    private static int nextPort = ThreadLocalRandom.current().nextInt(PORTS);
 
     private final CertificateAuthority authority;
     private final String name;
     private final Path directory;
     private final String client;
-    private final String peer = "https://127.0.0.1:" + freePort();
-    private final String metrics = "http://127.0.0.1:" + freePort();
+    private final String peer = "https://127.0.0.1:" + FreePorts.next();
+    private final String metrics = "http://127.0.0.1:" + FreePorts.next();
     private @Nullable Process process;
 
     EtcdProcess(CertificateAuthority authority, String name) {
@@ -63,7 +55,7 @@ public final class EtcdProcess implements AutoCloseable {
     private EtcdProcess(CertificateAuthority authority, String name, String host) {
         this.authority = authority;
         this.name = name;
-        this.client = "https://" + host + ":" + freePort();
+        this.client = "https://" + host + ":" + FreePorts.next();
         try {
             directory = Files.createTempDirectory("hcp-etcd-");
             Credential server = authority.issue(
@@ -105,24 +97,6 @@ public final class EtcdProcess implements AutoCloseable {
 
     private Path file(String name) {
         return directory.resolve(name);
-    }
-
-    /**
-     * Returns a free local port. It is not bound until a server starts, so it comes from a range that the kernel
-     * does not assign, and consecutive calls return different ports.
-     */
-    public static synchronized int freePort() {
-        for (int attempt = 0; attempt < PORTS; attempt++) {
-            int port = FIRST_PORT + nextPort++ % PORTS;
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException inUse) {
-                // Try the next port.
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        throw new IllegalStateException("all " + PORTS + " ports from " + FIRST_PORT + " are in use");
     }
 
     public URI endpoint() {

@@ -14,6 +14,7 @@ import io.hcp.api.model.Component;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.progress.HcpListener;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.testbed.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -152,7 +153,7 @@ class CrashIT {
     void apply_whileAComponentIsRestarted_endsWithOneOfEach() {
         CompletableFuture<HostedControlPlanes> hcp = new CompletableFuture<>();
         CompletableFuture<Operation> begun = new CompletableFuture<>();
-        TenantControlPlane moved = describe("raced").withNetworkProfile(n -> n.port(LifecycleIT.freePort()));
+        TenantControlPlane moved = describe("raced").withNetworkProfile(n -> n.port(FreePorts.next()));
         HcpListener listener = new HcpListener() {
             @Override
             public void componentRestarted(String tenant, Component component, String reason, int restarts) {

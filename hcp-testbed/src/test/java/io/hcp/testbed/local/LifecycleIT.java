@@ -12,11 +12,9 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Component;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.testbed.FreePorts;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
@@ -213,7 +211,7 @@ class LifecycleIT {
     @Test
     @Order(6)
     void plan_appliedTwice_isStale() {
-        var plan = hcp.plan(describe("acme").withNetworkProfile(n -> n.port(freePort())));
+        var plan = hcp.plan(describe("acme").withNetworkProfile(n -> n.port(FreePorts.next())));
         assertThat(plan.steps()).extracting(step -> step.id()).contains("stop kube-apiserver", "start kube-scheduler");
         assertThat(plan.steps()).extracting(step -> step.id()).doesNotContain("stop etcd");
         hcp.apply(plan).awaitReady(SOON);
@@ -223,14 +221,6 @@ class LifecycleIT {
                         HcpException.class, e -> assertThat(e.kind()).isEqualTo(ErrorKind.PLAN_STALE));
         assertThat(hcp.get("acme").orElseThrow().endpoint().getPort())
                 .isEqualTo(plan.wanted().networkProfile().port().orElseThrow().number());
-    }
-
-    static int freePort() {
-        try (var socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Test

@@ -21,8 +21,8 @@ import io.grpc.ManagedChannel;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.hcp.api.postgresql.PostgresqlAddress;
+import io.hcp.testbed.FreePorts;
 import io.hcp.testbed.Programs;
-import io.hcp.testbed.etcd.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ public final class KineProcess implements AutoCloseable {
     /** Starts kine for a tenant whose role and database exist. */
     public KineProcess(PostgresServer server, String tenantId, Path directory) throws IOException {
         PostgresqlAddress address = server.as(tenantId);
-        int port = EtcdProcess.freePort();
+        int port = FreePorts.next();
         process = new ProcessBuilder(
                         Programs.provide("kine").toString(),
                         "--endpoint=postgres://%1$s@%2$s/%1$s?sslmode=verify-full"

@@ -3,7 +3,7 @@ package io.hcp.testbed.postgresql;
 import static org.awaitility.Awaitility.await;
 
 import io.hcp.testbed.CommandLine;
-import io.hcp.testbed.etcd.EtcdProcess;
+import io.hcp.testbed.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,7 @@ public final class PostgresProcess implements AutoCloseable {
                                 "--encoding=UTF8",
                                 "--no-locale"))
                 .orThrow();
-        port = EtcdProcess.freePort();
+        port = FreePorts.next();
         process = start(data, port);
         await().atMost(LIMIT).pollInterval(Duration.ofMillis(50)).until(this::answers);
     }
@@ -96,7 +96,7 @@ public final class PostgresProcess implements AutoCloseable {
 
     /** Starts the copy as a standby. */
     public void startStandby() throws IOException {
-        standbys.add(start(standbyData(), EtcdProcess.freePort()));
+        standbys.add(start(standbyData(), FreePorts.next()));
     }
 
     /** Ends the server at once, and promotes the copy at its address. */

@@ -156,7 +156,7 @@ class PostgresqlRemediesIT {
     /** An upgrade from PostgreSQL 15 leaves the roles of the first version like this. */
     @Test
     void remove_administratorLacksTheAdminOption_worksOnceItIsGranted(@TempDir Path data) throws Exception {
-        assumeTrue(server.version() >= 16);
+        assumeTrue(server.version() >= 16, "before PostgreSQL 16, CREATEROLE needs no admin option");
         try (HostedControlPlanes hcp = local(data);
                 PostgresqlClient client = server.administrator()) {
             SharedDataStore store =

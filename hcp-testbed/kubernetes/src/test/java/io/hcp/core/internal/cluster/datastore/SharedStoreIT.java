@@ -26,11 +26,11 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
+import io.hcp.testbed.FreePorts;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.cluster.NamespaceSecrets;
 import io.hcp.testbed.cluster.UnderApi;
-import io.hcp.testbed.etcd.EtcdProcess;
 import io.hcp.testbed.local.RealStore;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -205,7 +205,7 @@ class SharedStoreIT {
         pod("acme").getContainers().get(0).getArgs().stream()
                 .map(argument -> argument.replace("/etc/kubernetes", directory.toString()))
                 .forEach(command::add);
-        command.addAll(List.of("--secure-port=" + EtcdProcess.freePort(), "--bind-address=127.0.0.1"));
+        command.addAll(List.of("--secure-port=" + FreePorts.next(), "--bind-address=127.0.0.1"));
         Process apiServer = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
