@@ -63,24 +63,41 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- Programs that were written for the first released version compile and run with this one. Here all modules are built. -->
+        <!-- Programs that were written for a released version compile and run with this one. Here all modules are built. -->
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
         <version>0.27.0</version>
         <executions>
           <execution>
+            <id>format-1</id>
             <phase>package</phase>
             <goals>
               <goal>cmp</goal>
             </goals>
+            <configuration>
+              <oldVersion>
+                <file>
+                  <path>${project.basedir}/../hcp-testbed/src/test/resources/io/hcp/testbed/stored/format-1/api.jar</path>
+                </file>
+              </oldVersion>
+            </configuration>
+          </execution>
+          <execution>
+            <id>format-2</id>
+            <phase>package</phase>
+            <goals>
+              <goal>cmp</goal>
+            </goals>
+            <configuration>
+              <oldVersion>
+                <file>
+                  <path>${project.basedir}/../hcp-testbed/src/test/resources/io/hcp/testbed/stored/format-2/api.jar</path>
+                </file>
+              </oldVersion>
+            </configuration>
           </execution>
         </executions>
         <configuration>
-          <oldVersion>
-            <file>
-              <path>${project.basedir}/../hcp-testbed/src/test/resources/io/hcp/testbed/stored/format-1/api.jar</path>
-            </file>
-          </oldVersion>
           <newVersions>
             <configurationFile>
               <path>${project.basedir}/../hcp-api/target/hcp-api-${project.version}.jar</path>
@@ -114,6 +131,15 @@
             </configurationFile>
             <configurationFile>
               <path>${project.basedir}/../hcp-testbed/target/hcp-testbed-${project.version}.jar</path>
+            </configurationFile>
+            <configurationFile>
+              <path>${project.basedir}/../hcp-konnectivity/target/hcp-konnectivity-${project.version}.jar</path>
+            </configurationFile>
+            <configurationFile>
+              <path>${project.basedir}/../hcp-core/jackson/target/hcp-jackson-${project.version}.jar</path>
+            </configurationFile>
+            <configurationFile>
+              <path>${project.basedir}/../hcp-datastore/s3/target/hcp-datastore-s3-${project.version}.jar</path>
             </configurationFile>
           </newVersions>
           <parameter>

@@ -21,6 +21,9 @@ public final class EarlierLibrary {
     /** The first commit whose stored tenants and API every later version must support. */
     public static final String RELEASED = "0d455aaec97e8191ff642352a1690353cc325be0";
 
+    /** The commit that wrote format 2. */
+    public static final String SECOND_RELEASE = "8e17f841c81be900abc869fac4c00c0addbf6cf9";
+
     private static final Duration LIMIT = Duration.ofMinutes(30);
     private static final Path TOP =
             Path.of(System.getProperty("hcp.top", "..")).toAbsolutePath().normalize();

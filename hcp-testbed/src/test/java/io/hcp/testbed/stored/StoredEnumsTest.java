@@ -13,14 +13,16 @@ import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A switch over all constants of an enum stops compiling when one is added, which japicmp does not report. */
 class StoredEnumsTest {
-    @Test
-    void enums_ofTheFirstVersion_haveTheSameConstants(@TempDir Path directory) throws Exception {
-        Path jar = StoredFiles.copy("format-1", "api.jar", directory);
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1", "format-2"})
+    void enums_ofAReleasedVersion_haveTheSameConstants(String format, @TempDir Path directory) throws Exception {
+        Path jar = StoredFiles.copy(format, "api.jar", directory);
         List<Class<?>> enums = new ArrayList<>();
         for (String name : publicClasses(jar)) {
             Class<?> type = Class.forName(name, false, getClass().getClassLoader());

@@ -6,6 +6,7 @@ import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdIdentity;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
+import io.hcp.core.internal.cluster.adoption.KamajiTenant;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
@@ -95,6 +96,9 @@ final class StoredWorld {
     }
 
     private static ClusterObject object(Map<String, Object> tree) {
+        if (!tree.containsKey("kind")) { // The fake of format 2 stored Kamaji's custom resource without its kind.
+            return new ClusterObject(KamajiTenant.KIND, tree);
+        }
         return Stream.concat(
                         Kind.OWNED.stream(),
                         Stream.of(
@@ -125,10 +129,12 @@ final class StoredWorld {
         return (List<Map<String, Object>>) Objects.requireNonNull(stored.get(part));
     }
 
+    @SuppressWarnings("unchecked")
     private void fillEtcd() {
+        Map<String, String> values = (Map<String, String>) stored.getOrDefault("etcdValues", Map.of());
         world.etcd().laterBy(CHANGES);
         ClusterObject root = objects("objects").stream()
-                .filter(object -> object.id().equals("Secret store-root"))
+                .filter(object -> object.id().matches("Secret (store|etcd)-root"))
                 .findFirst()
                 .orElseThrow();
         EtcdIdentity identity = new EtcdIdentity(decoded(root, "tls.crt"), decoded(root, "tls.key"));
@@ -139,7 +145,8 @@ final class StoredWorld {
                     .forEach(user -> new EtcdTenancy(etcd, user).ensure());
             long unused = etcd.keys()
                     .put(texts("etcdKeys").stream()
-                            .map(key -> new KeyValue(Octets.utf8(key), Octets.utf8("stored"), 0))
+                            .map(key ->
+                                    new KeyValue(Octets.utf8(key), Octets.utf8(values.getOrDefault(key, "stored")), 0))
                             .toList());
         }
     }

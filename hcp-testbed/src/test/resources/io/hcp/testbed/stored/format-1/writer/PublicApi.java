@@ -28,7 +28,8 @@ public final class PublicApi {
     private static final int VISIBLE = Opcodes.ACC_PUBLIC | Opcodes.ACC_PROTECTED;
     private static final String TESTBED = "hcp-testbed/target/classes";
     private static final List<String> MODULES = List.of(
-            "hcp-api", "hcp-pki", "hcp-core", "hcp-datastore/etcd", "hcp-datastore/postgresql", "hcp-micrometer", "hcp-testbed");
+            "hcp-api", "hcp-pki", "hcp-konnectivity", "hcp-core", "hcp-core/core", "hcp-core/jackson", "hcp-datastore/etcd",
+            "hcp-datastore/postgresql", "hcp-datastore/s3", "hcp-micrometer", "hcp-testbed", "hcp-testbed/fake");
 
     /** Of the testbed: programs, imagined machines and clusters, and real clusters. */
     private static final String OF_USERS = "io/hcp/(?!testbed/).*|io/hcp/testbed/(fake/|under/)?[^/]*";
@@ -47,7 +48,10 @@ public final class PublicApi {
                 .orElseThrow();
         PublicApi api = new PublicApi();
         for (String module : MODULES) {
-            api.read(Path.of(testbed.replace(TESTBED, module + "/target/classes")));
+            Path classes = Path.of(testbed.replace(TESTBED, module + "/target/classes"));
+            if (Files.isDirectory(classes)) { // Not every commit has every module.
+                api.read(classes);
+            }
         }
         api.write(Path.of(arguments[0], "api.jar"));
     }
