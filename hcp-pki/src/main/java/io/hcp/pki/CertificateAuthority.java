@@ -218,7 +218,7 @@ public final class CertificateAuthority {
                                     certificate().getNotBefore().toInstant(),
                                     certificate().getNotAfter().toInstant(),
                                     now),
-                    "correct the clock of this machine; or, if the CA has expired, add a new one with"
+                    "correct the clock of this machine; or, if the CA has expired, rotate it. In a PKI directory, add a new one with"
                             + " PkiRotation.addAuthority, and make it the signing CA with Generations.promoting");
         }
         return now;

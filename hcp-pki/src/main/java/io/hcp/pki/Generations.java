@@ -4,6 +4,8 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * All versions of a CA or of the service-account key. The versions are called generations, and are numbered from 1.
@@ -30,14 +32,13 @@ public final class Generations<T> {
     }
 
     /**
-     * Creates an instance from a list, without validation. The generations must be numbered from 1 without gaps, and
-     * exactly one must have the stage {@code SIGNING}.
+     * Creates an instance from a list, without validation. The numbers must ascend from 1, and exactly one generation must have the stage {@code SIGNING}.
      */
     static <T> Generations<T> of(List<Generation<T>> all) {
         return new Generations<>(all);
     }
 
-    /** Returns all generations, ordered by number. Never empty. */
+    /** Returns the generations, ordered by number. Never empty. Old withdrawn ones may have been dropped. */
     public List<Generation<T>> all() {
         return all;
     }
@@ -66,19 +67,31 @@ public final class Generations<T> {
      * @throws HcpException with kind {@link ErrorKind#NOT_FOUND} if it does not exist
      */
     public Generation<T> get(int number) {
-        if (number < 1 || number > all.size()) {
-            throw new HcpException(
-                    ErrorKind.NOT_FOUND,
-                    "this CA or key has no version (generation) " + number,
-                    "use a number from 1 to " + all.size() + ", or add a new version first");
-        }
-        return all.get(number - 1);
+        return all.stream()
+                .filter(generation -> generation.number() == number)
+                .findFirst()
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.NOT_FOUND,
+                        "this CA or key has no version (generation) " + number,
+                        "use a number from 1 to " + (nextNumber() - 1) + ", or add a new version first"));
+    }
+
+    int nextNumber() {
+        return all.get(all.size() - 1).number() + 1;
+    }
+
+    /** Returns a copy without the withdrawn generations between the first one and the {@code kept} most recent ones. */
+    Generations<T> keeping(int kept) {
+        int oldest = Math.min(accepted().get(0).number(), nextNumber() - kept);
+        return new Generations<>(all.stream()
+                .filter(one -> one.number() == 1 || one.number() >= oldest)
+                .toList());
     }
 
     /** Returns a copy with {@code value} as the next generation, which is trusted but does not sign yet. */
     public Generations<T> adding(T value) {
         List<Generation<T>> more = new ArrayList<>(all);
-        more.add(new Generation<>(all.size() + 1, Stage.TRUSTED, value));
+        more.add(new Generation<>(nextNumber(), Stage.TRUSTED, value));
         return new Generations<>(more);
     }
 
@@ -124,8 +137,10 @@ public final class Generations<T> {
                 .toList());
     }
 
-    List<Stage> stages() {
-        return all.stream().map(Generation::stage).toList();
+    SortedMap<Integer, Stage> stages() {
+        SortedMap<Integer, Stage> stages = new TreeMap<>();
+        all.forEach(generation -> stages.put(generation.number(), generation.stage()));
+        return stages;
     }
 
     /** Returns the numbers and stages, but never a key. */

@@ -20,6 +20,9 @@ public record KeyGenerations(TenantPki pki) {
     public static final Pattern PATHS =
             Pattern.compile("(?:ca|front-proxy-ca|etcd/ca|sa)(?:\\.stages|-\\d+\\.(?:crt|key|pub|cross\\.crt))");
 
+    /** How many recent generations are kept, so that servers can be tested to reject the withdrawn ones. */
+    private static final int KEPT = 6;
+
     /** A step of a rotation that changes which generations (versions) of a CA or key sign and are trusted. */
     public enum Change {
         /** Switches signing to the newest generation of the CA or key that is still trusted. */
@@ -46,9 +49,32 @@ public record KeyGenerations(TenantPki pki) {
     /** Returns a copy with a new generation of the CA, which is trusted but does not sign yet. */
     public KeyGenerations addAuthority(Authority authority, PkiPolicy policy, Clock clock) {
         Generations<CertificateAuthority> before = pki.generations(authority);
-        String name = authority.commonName(before.all().size() + 1);
+        String name = authority.commonName(before.nextNumber());
         return new KeyGenerations(
                 pki.with(authority, before.adding(before.signing().value().next(name, policy, clock))));
+    }
+
+    /**
+     * Returns a copy in which the newest generation of the CA signs at once, if the signing generation has expired. The
+     * expired generation is withdrawn: no client accepts it any more, so an overlap would help nobody.
+     */
+    public KeyGenerations withoutExpiredSigner(Authority authority, Clock clock) {
+        Generations<CertificateAuthority> all = pki.generations(authority);
+        Generation<CertificateAuthority> signer = all.signing();
+        return clock.instant()
+                        .isBefore(signer.value().certificate().getNotAfter().toInstant())
+                ? this
+                : new KeyGenerations(
+                        pki.with(authority, Change.PROMOTE_NEWEST.of(all).withdrawing(signer.number())));
+    }
+
+    /** Returns a copy without old withdrawn generations, so that the stored files do not grow with each rotation. */
+    public KeyGenerations withoutOldGenerations() {
+        TenantPki changed = pki.with(pki.serviceAccountKeys().keeping(KEPT));
+        for (Authority authority : pki.own()) {
+            changed = changed.with(authority, pki.generations(authority).keeping(KEPT));
+        }
+        return new KeyGenerations(changed);
     }
 
     /** Returns a copy with a new service-account key, which is trusted but does not sign yet. */

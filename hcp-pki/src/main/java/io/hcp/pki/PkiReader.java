@@ -52,15 +52,13 @@ final class PkiReader {
 
     private <T> Generations<T> generations(String root, IntFunction<T> reader) {
         StageFile.Content content = stages(root).read();
-        int next = content.stages().size() + 1;
+        int next = content.next();
         String unlisted = PkiPaths.key(root + "-" + next);
         if (!content.preparing() && texts.read(unlisted).isPresent()) {
             throw stages(root).stageMissing(unlisted);
         }
         List<Generation<T>> all = new ArrayList<>();
-        for (int number = 1; number < next; number++) {
-            all.add(new Generation<>(number, content.stages().get(number - 1), reader.apply(number)));
-        }
+        content.stages().forEach((number, stage) -> all.add(new Generation<>(number, stage, reader.apply(number))));
         return Generations.of(all);
     }
 

@@ -43,7 +43,7 @@ public final class PkiRotation {
     @CanIgnoreReturnValue
     public Generation<CertificateAuthority> addAuthority(Authority authority, PkiPolicy policy, Clock clock) {
         Generations<CertificateAuthority> before = directory.readRoots().generations(authority);
-        int number = before.all().size() + 1;
+        int number = before.nextNumber();
         CertificateAuthority next = before.signing().value().next(authority.commonName(number), policy, clock);
         String path = authority.path(number);
         List<Path> files = List.of(directory.keyFile(path), directory.crossFile(path), directory.certificateFile(path));
@@ -63,7 +63,7 @@ public final class PkiRotation {
     @CanIgnoreReturnValue
     public Generation<ServiceAccountKey> addServiceAccountKey(KeyAlgorithm algorithm) {
         Generations<ServiceAccountKey> before = directory.readRoots().serviceAccountKeys();
-        int number = before.all().size() + 1;
+        int number = before.nextNumber();
         ServiceAccountKey next = ServiceAccountKey.create(algorithm);
         Path keyFile = directory.serviceAccountKeyFile(number);
         Path publicFile = directory.serviceAccountPublicKeyFile(number);

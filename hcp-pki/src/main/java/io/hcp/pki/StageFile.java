@@ -3,9 +3,14 @@ package io.hcp.pki;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.pki.internal.DamagedException;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The file that records whether each generation (version) of a CA or key is signing, trusted or withdrawn. It has one
@@ -17,6 +22,7 @@ import java.util.Optional;
  */
 final class StageFile {
     private static final String PREPARING = "preparing";
+    private static final Pattern LINE = Pattern.compile("([1-9]\\d{0,8}) (.*)");
 
     private final PkiTexts texts;
     private final String path;
@@ -29,21 +35,25 @@ final class StageFile {
     /**
      * The parsed contents of the file.
      *
-     * @param stages the stage of each generation, starting with generation 1
+     * @param stages the stage of each generation, by its number
      * @param preparing whether incomplete files of the next generation may exist
      */
-    record Content(List<Stage> stages, boolean preparing) {
+    record Content(SortedMap<Integer, Stage> stages, boolean preparing) {
         Content {
-            stages = List.copyOf(stages);
+            stages = Collections.unmodifiableSortedMap(new TreeMap<>(stages));
+        }
+
+        /** Returns the number of the generation that would be added next. */
+        int next() {
+            return stages.lastKey() + 1;
         }
 
         String text() {
             StringBuilder text = new StringBuilder("# Stages of the generations: signing, trusted or withdrawn.\n");
-            for (int i = 0; i < stages.size(); i++) {
-                text.append(i + 1).append(' ').append(stages.get(i)).append('\n');
-            }
+            stages.forEach((number, stage) ->
+                    text.append(number).append(' ').append(stage).append('\n'));
             if (preparing) {
-                text.append(stages.size() + 1).append(' ').append(PREPARING).append('\n');
+                text.append(next()).append(' ').append(PREPARING).append('\n');
             }
             return text.toString();
         }
@@ -52,7 +62,7 @@ final class StageFile {
     Content read() {
         Optional<String> text = texts.read(path);
         if (text.isEmpty()) {
-            return new Content(List.of(Stage.SIGNING), false);
+            return new Content(new TreeMap<>(Map.of(1, Stage.SIGNING)), false);
         }
         try {
             return parse(text.get().lines().toList());
@@ -74,27 +84,33 @@ final class StageFile {
     }
 
     private static Content parse(List<String> lines) throws DamagedException {
-        List<Stage> stages = new ArrayList<>();
+        SortedMap<Integer, Stage> stages = new TreeMap<>();
         boolean preparing = false;
         for (String line : lines) {
             if (line.startsWith("#")) {
                 continue;
             }
-            String expected = (stages.size() + 1) + " ";
-            if (preparing || !line.startsWith(expected)) {
+            Matcher parts = LINE.matcher(line);
+            int number = parts.matches() ? Integer.parseInt(parts.group(1)) : 0;
+            if (preparing || !follows(number, stages)) {
                 throw unreadable();
             }
-            String name = line.substring(expected.length());
-            if (name.equals(PREPARING)) {
+            if (parts.group(2).equals(PREPARING)) {
                 preparing = true;
             } else {
-                stages.add(stage(name));
+                stages.put(number, stage(parts.group(2)));
             }
         }
-        if (stages.stream().filter(stage -> stage == Stage.SIGNING).count() != 1) {
+        if (stages.values().stream().filter(stage -> stage == Stage.SIGNING).count() != 1) {
             throw unreadable();
         }
         return new Content(stages, preparing);
+    }
+
+    /** The numbers start at 1 and ascend by one. Only old generations that follow a withdrawn first one may be omitted. */
+    private static boolean follows(int number, SortedMap<Integer, Stage> stages) {
+        int next = stages.isEmpty() ? 1 : stages.lastKey() + 1;
+        return number == next || (number > next && stages.equals(Map.of(1, Stage.WITHDRAWN)));
     }
 
     private static Stage stage(String name) throws DamagedException {

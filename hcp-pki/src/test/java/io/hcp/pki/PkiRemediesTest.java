@@ -172,8 +172,9 @@ class PkiRemediesTest {
         Clock later = Clock.offset(Fixtures.CLOCK, PkiPolicy.AUTHORITY_VALIDITY);
 
         assertThat(remedy(ErrorKind.PKI_DAMAGED, () -> directory.load(List.of()).issue(leaf, later)))
-                .startsWith("correct the clock of this machine; or, if the CA has expired, add a new one with"
-                        + " PkiRotation.addAuthority, and make it the signing CA with Generations.promoting");
+                .startsWith(
+                        "correct the clock of this machine; or, if the CA has expired, rotate it. In a PKI directory, add a new one with"
+                                + " PkiRotation.addAuthority, and make it the signing CA with Generations.promoting");
         PkiRotation rotation = PkiRotation.in(directory);
         int next =
                 rotation.addAuthority(leaf.issuer(), PkiPolicy.DEFAULT, later).number();
