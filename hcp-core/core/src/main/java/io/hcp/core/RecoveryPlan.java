@@ -4,12 +4,14 @@ import io.hcp.core.RecoveredTenant.Outcome;
 import io.hcp.core.internal.snapshotstore.BucketReceipt;
 import io.hcp.core.internal.snapshotstore.DeletionRecord;
 import io.hcp.core.internal.snapshotstore.SnapshotName;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -56,6 +58,18 @@ final class RecoveryPlan {
                                     tenant, Outcome.PLANNED, newest.name(), predecessor(all, newest, now)));
         }
         return plan;
+    }
+
+    /** Returns the name of the snapshot that was taken of the same tenant before the named one. */
+    static Optional<String> preceding(List<String> objects, String name) {
+        SnapshotName later = SnapshotName.of(Path.of(name)).orElseThrow();
+        return SnapshotBucket.receipts(objects)
+                .map(BucketReceipt::snapshot)
+                .filter(snapshot -> snapshot.tenant().equals(later.tenant())
+                        && snapshot.tenantId().equals(later.tenantId())
+                        && snapshot.name().compareTo(name) < 0)
+                .map(SnapshotName::name)
+                .max(Comparator.naturalOrder());
     }
 
     /**

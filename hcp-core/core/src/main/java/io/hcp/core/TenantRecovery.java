@@ -14,6 +14,7 @@ import io.hcp.core.RecoveredTenant.Outcome;
 import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotReader;
 import io.hcp.core.internal.snapshot.SnapshotSource;
+import io.hcp.core.internal.snapshot.Unreadable;
 import io.hcp.core.internal.threads.DaemonThreads;
 import io.hcp.core.internal.time.Time;
 import io.hcp.pki.Credential;
@@ -177,13 +178,32 @@ public final class TenantRecovery {
     private RecoveredTenant recover(HostedControlPlanes hcp, RecoveredTenant planned) {
         RecoveredTenant done;
         try {
-            done = planned.outcome() == Outcome.PLANNED ? restore(hcp, planned) : planned;
+            done = planned.outcome() == Outcome.PLANNED ? restoreNewestReadable(hcp, planned) : planned;
         } catch (HcpException e) {
             done = new RecoveredTenant(
                     planned.tenant(), Outcome.FAILED, planned.snapshot(), String.valueOf(e.getMessage()));
         }
         progress.accept(done);
         return done;
+    }
+
+    /** Skips snapshots for other recipients, such as those that a tenant's team has taken for its own key. */
+    private RecoveredTenant restoreNewestReadable(HostedControlPlanes hcp, RecoveredTenant planned) {
+        RecoveredTenant next = planned;
+        while (true) {
+            try {
+                return restore(hcp, next);
+            } catch (HcpException e) {
+                Optional<String> earlier = Unreadable.isLocked(e)
+                        ? RecoveryPlan.preceding(snapshots.objects(), next.snapshot())
+                        : Optional.empty();
+                next = new RecoveredTenant(
+                        planned.tenant(),
+                        Outcome.PLANNED,
+                        earlier.orElseThrow(() -> e),
+                        "the newer snapshot " + planned.snapshot() + " is encrypted for another key");
+            }
+        }
     }
 
     private RecoveredTenant restore(HostedControlPlanes hcp, RecoveredTenant planned) {

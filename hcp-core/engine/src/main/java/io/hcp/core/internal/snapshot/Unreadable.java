@@ -1,5 +1,6 @@
 package io.hcp.core.internal.snapshot;
 
+import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import java.io.EOFException;
@@ -7,7 +8,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.security.GeneralSecurityException;
 
 /** Creates the exceptions for snapshots that cannot be read. */
-final class Unreadable {
+public final class Unreadable {
     private Unreadable() {}
 
     /** Returns the exception for a modified or truncated snapshot. A reader cannot always distinguish the two. */
@@ -29,6 +30,11 @@ final class Unreadable {
         return cause.getCause() instanceof GeneralSecurityException
                 ? "it was modified or truncated"
                 : String.valueOf(cause.getMessage());
+    }
+
+    /** Returns whether a snapshot could not be read because it is encrypted for another key. */
+    public static boolean isLocked(HcpException failure) {
+        return failure.getCause() instanceof UnsupportedRecipientStanzaException;
     }
 
     static HcpException locked(String name, Exception cause) {

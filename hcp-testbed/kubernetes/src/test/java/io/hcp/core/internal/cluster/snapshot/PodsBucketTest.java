@@ -204,4 +204,18 @@ class PodsBucketTest {
                     .containsExactly(POD);
         }
     }
+
+    @Test
+    void recovery_newestSnapshotIsForAnotherKey_restoresTheOneBeforeAndSaysSo() {
+        ControlPlane acme = create("acme");
+        String readable = take(acme);
+        lost.time().pause(Duration.ofMinutes(5));
+        String other = snapshots().take(acme, SnapshotKey.generate().recipient());
+
+        assertThat(recover(after)).singleElement().satisfies(tenant -> {
+            assertThat(tenant.outcome()).isEqualTo(RecoveredTenant.Outcome.RESTORED);
+            assertThat(tenant.snapshot()).isEqualTo(readable);
+            assertThat(tenant.message()).contains(other + " is encrypted for another key");
+        });
+    }
 }
