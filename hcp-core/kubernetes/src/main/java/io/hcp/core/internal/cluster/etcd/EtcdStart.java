@@ -41,6 +41,8 @@ public record EtcdStart(
                 : Math.min(desired, VolumeClaims.of(claims, List.of()).members());
         if (!claims.isEmpty()) {
             recordClaimsWithData(context.lease(), claims);
+        }
+        if (members < desired) {
             objects.set(
                     objects.size() - 1,
                     Models.tree(withMembers(context, members).statefulSet()));
