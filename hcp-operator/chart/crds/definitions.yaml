@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '9'
+    hcp.io/crd-revision: '10'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5184,6 +5184,10 @@ spec:
                 description: Copy of the annotation hcp.io/record, in which hcp stores
                   internal state of the tenant.
                 type: string
+              dataRecord:
+                description: Copy of the record of the encryption keys, key rotations
+                  and Kubernetes version that the tenant's data needs.
+                type: string
               assigned:
                 description: Copy of the annotation hcp.io/assigned, which holds the
                   values that hcp chose for unset spec fields.
@@ -5265,7 +5269,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '9'
+    hcp.io/crd-revision: '10'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5766,7 +5770,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '9'
+    hcp.io/crd-revision: '10'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5888,7 +5892,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '9'
+    hcp.io/crd-revision: '10'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6100,7 +6104,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '9'
+    hcp.io/crd-revision: '10'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6210,7 +6214,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '9'
+    hcp.io/crd-revision: '10'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6331,7 +6335,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '9'
+    hcp.io/crd-revision: '10'
 spec:
   group: hcp.io
   scope: Namespaced

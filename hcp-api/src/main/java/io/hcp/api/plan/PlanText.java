@@ -21,9 +21,8 @@ final class PlanText {
      */
     private static final Set<String> SERVING = Set.of(Component.KUBE_APISERVER.toString(), "control plane");
 
-    /** The ID prefixes of the upgrade and key rotation steps that replace the control plane pods one at a time. */
-    private static final List<String> ROLLING =
-            List.of("upgrade to ", "distribute new trust", "issue with new keys", "withdraw old keys");
+    /** The ID prefix of the upgrade steps, which replace the control plane pods one at a time. */
+    private static final String UPGRADE = "upgrade to ";
 
     /**
      * The IDs of the steps that move the API server's Service between Kamaji's pods and this library's pods. The target
@@ -95,7 +94,7 @@ final class PlanText {
 
     private Set<String> rolled() {
         Set<String> rolled = touched("roll ");
-        if (plan.steps().stream().anyMatch(step -> ROLLING.stream().anyMatch(step.id()::startsWith))) {
+        if (plan.steps().stream().anyMatch(step -> step.id().startsWith(UPGRADE))) {
             rolled.add("control plane");
         }
         return rolled;
@@ -103,7 +102,8 @@ final class PlanText {
 
     /**
      * Returns the names of the components that the plan applies {@code verb} to, for example "stop ". A step matches if
-     * its ID starts with the verb. For a step without a component, the rest of its ID is used as the name.
+     * its ID starts with the verb. For a step without a component, the rest of its ID is used as the name, without a
+     * remark in parentheses.
      */
     private Set<String> touched(String verb) {
         Set<String> found = new LinkedHashSet<>();
@@ -113,7 +113,7 @@ final class PlanText {
                         step -> step.component().map(Component::ordinal).orElse(0)))
                 .forEach(step -> found.add(step.component()
                         .map(Component::toString)
-                        .orElse(step.id().substring(verb.length()))));
+                        .orElse(step.id().substring(verb.length()).replaceFirst(" \\(.*\\)$", ""))));
         return found;
     }
 

@@ -223,9 +223,9 @@ public final class SnapshotBucket extends SnapshotPlace {
     }
 
     @Override
-    Written keep(SnapshotShelf.Writer writer, boolean last) {
+    Written keep(SnapshotShelf.Writer writer, SnapshotName.Purpose purpose) {
         SnapshotDirectory.Stored<TenantSnapshot> sent =
-                uploads.send(writer::write, taken -> SnapshotName.of(taken, last));
+                uploads.send(writer::write, taken -> SnapshotName.of(taken, purpose));
         return new Written(sent.name(), sent.about(), sent.digest());
     }
 

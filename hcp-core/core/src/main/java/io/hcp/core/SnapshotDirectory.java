@@ -81,8 +81,8 @@ public final class SnapshotDirectory extends SnapshotPlace {
     }
 
     @Override
-    Written keep(SnapshotShelf.Writer writer, boolean last) {
-        Stored<TenantSnapshot> file = store(writer::write, taken -> SnapshotName.of(taken, last));
+    Written keep(SnapshotShelf.Writer writer, SnapshotName.Purpose purpose) {
+        Stored<TenantSnapshot> file = store(writer::write, taken -> SnapshotName.of(taken, purpose));
         return new Written(file.name(), file.about(), file.digest());
     }
 
@@ -145,9 +145,8 @@ public final class SnapshotDirectory extends SnapshotPlace {
     /**
      * Deletes all but the newest snapshots of a tenant.
      *
-     * <p>If a deleted tenant had the same name, its snapshots are counted separately, by tenant id. Two kinds of
-     * snapshot are neither counted nor deleted: the final snapshot that was taken when a tenant was deleted, and
-     * snapshots that are dated in the future.
+     * <p>If a deleted tenant had the same name, its snapshots are counted separately, by tenant id. These snapshots are neither counted nor deleted: the final snapshot of a deleted tenant, those that
+     * {@link Upgrades#withSnapshots} took, and those that are dated in the future.
      *
      * @param newest how many snapshots to keep
      * @return the deleted files

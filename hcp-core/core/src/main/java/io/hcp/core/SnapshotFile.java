@@ -10,7 +10,6 @@ import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.snapshotstore.SnapshotDigest;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -62,14 +61,7 @@ public final class SnapshotFile {
                     digest,
                     "use sha256: followed by 64 hex digits, as sha256sum prints them"));
         }
-        return new SnapshotFile(
-                file,
-                new SnapshotSource(
-                        source.name(),
-                        () -> SnapshotDigest.open(file, digest),
-                        source.identity(),
-                        source.dataStore(),
-                        source.addresses()));
+        return new SnapshotFile(file, source.withContent(() -> SnapshotDigest.open(file, digest)));
     }
 
     /**
@@ -81,14 +73,7 @@ public final class SnapshotFile {
     public SnapshotFile into(Consumer<DataStoreProfile.Builder> dataStore) {
         DataStoreProfile.Builder builder = DataStoreProfile.builder();
         dataStore.accept(builder);
-        return new SnapshotFile(
-                file,
-                new SnapshotSource(
-                        source.name(),
-                        source.content(),
-                        source.identity(),
-                        Optional.of(builder.build()),
-                        source.addresses()));
+        return new SnapshotFile(file, source.into(builder.build()));
     }
 
     /**
@@ -103,9 +88,7 @@ public final class SnapshotFile {
     }
 
     SnapshotFile at(SnapshotSource.Addresses addresses) {
-        return new SnapshotFile(
-                file,
-                new SnapshotSource(source.name(), source.content(), source.identity(), source.dataStore(), addresses));
+        return new SnapshotFile(file, source.at(addresses));
     }
 
     SnapshotSource source() {

@@ -18,9 +18,9 @@ abstract class SnapshotPlace {
     /**
      * Stores a snapshot. An interrupted write leaves nothing that looks like a complete snapshot.
      *
-     * @param last whether this is the final snapshot of a tenant that is being deleted
+     *
      */
-    abstract Written keep(SnapshotShelf.Writer writer, boolean last);
+    abstract Written keep(SnapshotShelf.Writer writer, SnapshotName.Purpose purpose);
 
     /**
      * Lists the complete snapshots of the tenant with this name, including those of deleted tenants that had the same
@@ -52,7 +52,7 @@ abstract class SnapshotPlace {
     void catchUp() {}
 
     final Written write(ControlPlane tenant, String recipient) {
-        return keep(target -> tenant.snapshot(target, recipient), false);
+        return keep(target -> tenant.snapshot(target, recipient), SnapshotName.Purpose.REGULAR);
     }
 
     /**
@@ -60,7 +60,7 @@ abstract class SnapshotPlace {
      * snapshot, even if a later tenant has the same name.
      */
     final Written keepLast(SnapshotShelf.Writer writer) {
-        return keep(writer, true);
+        return keep(writer, SnapshotName.Purpose.LAST);
     }
 
     /**
@@ -93,6 +93,7 @@ abstract class SnapshotPlace {
     }
 
     private Stream<SnapshotName> replaceable(String tenant, Instant now) {
-        return named(tenant).filter(snapshot -> !snapshot.last() && !snapshot.isInFuture(now));
+        return named(tenant)
+                .filter(snapshot -> snapshot.purpose() == SnapshotName.Purpose.REGULAR && !snapshot.isInFuture(now));
     }
 }

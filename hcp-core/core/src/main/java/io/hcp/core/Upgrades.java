@@ -8,6 +8,7 @@ import io.hcp.api.model.Upgrade;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.gateway.TenantUpgrade;
+import io.hcp.core.internal.snapshotstore.SnapshotName;
 import io.hcp.core.internal.spec.SpecValidator;
 import java.util.List;
 import java.util.Optional;
@@ -42,8 +43,7 @@ public final class Upgrades {
     }
 
     /**
-     * Returns a copy that takes a snapshot of each tenant after the preflight checks have passed, and before the
-     * upgrade starts.
+     * Returns a copy that takes a snapshot of each tenant after the preflight checks have passed, and before the upgrade starts. Schedules and {@code retain} do not delete these snapshots.
      *
      * @param recipient the age public key to encrypt for; see {@link SnapshotKey#recipient()}
      */
@@ -57,7 +57,10 @@ public final class Upgrades {
     }
 
     private Upgrades keeping(SnapshotPlace place, String recipient) {
-        return new Upgrades(engine, tenant -> place.write(tenant, recipient));
+        return new Upgrades(
+                engine,
+                tenant ->
+                        place.keep(target -> tenant.snapshot(target, recipient), SnapshotName.Purpose.BEFORE_UPGRADE));
     }
 
     /**
@@ -86,6 +89,19 @@ public final class Upgrades {
             return true;
         });
         return engine.reconcileAnew(tenant);
+    }
+
+    /**
+     * Starts taking a tenant back to a snapshot from before an upgrade. The tenant gets the snapshot's data and
+     * Kubernetes version, and keeps the rest of its spec, its address, and its CAs and keys. <b>Everything that was
+     * stored since the snapshot is lost.</b> Repeat the call to resume after an interruption.
+     *
+     * @return a handle; call {@link ControlPlane#awaitReady} to wait for the operation
+     * @throws HcpException as {@link HostedControlPlanes#restore(String, SnapshotFile)} does
+     */
+    public ControlPlane rollBack(String tenant, SnapshotFile snapshot) {
+        Optional<TenantUpgrade.Progress> unused = of(tenant).progress(); // Throws unless this backend has the tenant.
+        return engine.restore(tenant, snapshot.source().rollingBack());
     }
 
     /**

@@ -37,7 +37,8 @@ class FeaturePackagesTest {
             Map.entry(
                     "certificates",
                     "AuthoritySteps CertificateStatus CertificateSteps NamedCertificates SecretExposure ServedCertificates WithdrawnTrust"),
-            Map.entry("credentials", "CredentialReconciler TenantCredentials"),
+            Map.entry("consistency", "DataCheck"),
+            Map.entry("credentials", "CredentialReconciler SupersededTokens TenantCredentials"),
             Map.entry("datastore", "ClusterDataStores DataStoreReconciler DataStoreSteps StoreTenants"),
             Map.entry("deletion", "DeletionPlanner DeletionSteps LastSnapshot PodRemoval"),
             Map.entry("encryption", "EncryptionKeySteps KmsCoverage"),
@@ -52,10 +53,10 @@ class FeaturePackagesTest {
             Map.entry("probe", "ProbeResult QuotaSteps StoredAmount TenantProbe"),
             Map.entry(
                     "provisioning",
-                    "BootstrapSteps ControlPlaneSteps Convergence Provisioner ProvisioningBlockers ProvisioningPlanner ReadinessSteps RequestedChanges SpecReferences SpecResolver SpecSteps TenantInspector TenantObserver"),
+                    "BootstrapSteps ControlPlaneSteps Convergence KeyRolloutSteps Provisioner ProvisioningBlockers ProvisioningPlanner ReadinessSteps RequestedChanges SpecReferences SpecResolver SpecSteps TenantInspector TenantObserver"),
             Map.entry("rotation", "RotationPlanner RotationState RotationStore RotationText"),
             Map.entry("snapshot", "Schedules"),
-            Map.entry("upgrade", "UpgradePath UpgradeState"));
+            Map.entry("upgrade", "UpgradePath"));
 
     @Test
     void features_typesOfOtherFeatures_areExactlyTheExportedOnes() {

@@ -60,6 +60,7 @@ class PodsCrashE2E {
             "EtcdSteps.recover",
             "SpecSteps.adoptRevision",
             "ControlPlaneSteps.shareKey",
+            "ReadinessSteps.awaitReplacement",
             "DataStoreSteps.revokeLogins",
             "RestoreSteps.verify",
             "RestoreSteps.mark",

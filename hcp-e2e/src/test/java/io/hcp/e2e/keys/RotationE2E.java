@@ -84,6 +84,7 @@ class RotationE2E {
                 LoadResult result = load.stop();
                 Figure.publish(reporter, result + "; " + exec);
                 assertThat(failures).isEmpty();
+                result.failures().forEach(failure -> TenantWithNodes.tell(failure.toString()));
                 assertThat(exec.failedAtRestarts())
                         .isLessThanOrEqualTo(Bounds.count("rotation.max-failed-execs-per-kubelet-restart")
                                 * steps.count(UPDATE_NODES)

@@ -1,5 +1,7 @@
 package io.hcp.testbed.stored;
 
+import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.etcd.KeyPage;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlConnector;
 import java.lang.reflect.InvocationHandler;
@@ -55,8 +57,23 @@ public final class MemoryDatabases {
                 databases.forEach(database -> sizes.put(database, 8_000_000L));
                 return sizes;
             }
+            case "keys" -> {
+                return noKeys();
+            }
             default -> throw new UnsupportedOperationException(method);
         }
         return null;
+    }
+
+    /** Returns the keys of a database. This server stores none. */
+    private static Object noKeys() {
+        return Proxy.newProxyInstance(
+                MemoryDatabases.class.getClassLoader(),
+                new Class<?>[] {EtcdKeys.class},
+                (keys, method, arguments) -> switch (method.getName()) {
+                    case "read" -> new KeyPage(1, List.of(), false);
+                    case "names" -> List.of();
+                    default -> throw new UnsupportedOperationException(method.getName());
+                });
     }
 }

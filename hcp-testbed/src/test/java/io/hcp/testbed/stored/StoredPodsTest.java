@@ -53,6 +53,9 @@ class StoredPodsTest {
     private static final List<String> ALLOWED = List.of(
             "TenantControlPlane .*: status\\.journal", // records the last operation, the reconciliation
             "TenantControlPlane .*: status\\.reconciledSpec", // not recorded by earlier versions
+            // The data record, which earlier versions ignore.
+            "TenantControlPlane .*: status\\.dataRecord",
+            "Secret .*-ca: metadata\\.annotations\\.hcp\\.io/data-record",
             "DataStore .*: status\\.checkedAt",
             // Messages are for people, and were reworded. Status, reason and transition time must not change.
             "(TenantControlPlane|DataStore) .*: status\\.conditions\\.\\w+\\.message",

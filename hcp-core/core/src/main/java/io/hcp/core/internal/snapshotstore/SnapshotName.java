@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The parsed name of a snapshot file: {@code TENANT-TIME-ID.age}. ID is the snapshot's id and the tenant's id, joined
@@ -22,15 +23,37 @@ import java.util.regex.Pattern;
  *
  * @param takenAt the time of the snapshot, to the second
  * @param tenantId the tenant's id, if the name contains it
- * @param last whether this is the final snapshot, taken when the tenant was deleted
+ * @param purpose why the snapshot was taken
  */
-public record SnapshotName(Path file, String tenant, Instant takenAt, Optional<String> tenantId, boolean last) {
+public record SnapshotName(Path file, String tenant, Instant takenAt, Optional<String> tenantId, Purpose purpose) {
+    /** Why a snapshot was taken. Retention counts and deletes only regular snapshots. */
+    public enum Purpose {
+        REGULAR(""),
+        /** The final snapshot of a deleted tenant. */
+        LAST(".last"),
+        /** The way back from a Kubernetes upgrade. */
+        BEFORE_UPGRADE(".before-upgrade");
+
+        private final String suffix;
+
+        Purpose(String suffix) {
+            this.suffix = suffix;
+        }
+
+        private static Purpose of(String suffix) {
+            return Stream.of(values())
+                    .filter(purpose -> purpose.suffix.equals(suffix))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
     private static final String DATA_STORE = ".datastore";
 
     static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final Pattern NAME =
-            Pattern.compile("(?<tenant>.+)-(?<time>\\d{8}T\\d{6}Z)-(?<id>[a-z0-9][a-z0-9_-]*)(?<last>\\.last)?\\.age");
+    private static final Pattern NAME = Pattern.compile(
+            "(?<tenant>.+)-(?<time>\\d{8}T\\d{6}Z)-(?<id>[a-z0-9][a-z0-9_-]*)(?<purpose>|\\.last|\\.before-upgrade)\\.age");
 
     /**
      * Extracts the tenant's id from the ID part of a file name. The snapshot's id comes first and never contains the
@@ -41,14 +64,14 @@ public record SnapshotName(Path file, String tenant, Instant takenAt, Optional<S
     /** The tolerated clock skew between machines. */
     private static final Duration SKEW = Duration.ofMinutes(5);
 
-    public static String of(TenantSnapshot taken, boolean last) {
+    public static String of(TenantSnapshot taken, Purpose purpose) {
         return "%s-%s-%s%s%s.age"
                 .formatted(
                         taken.tenant(),
                         TIME.format(taken.takenAt()),
                         taken.id(),
                         taken.tenantId().isEmpty() ? "" : "0" + taken.tenantId(),
-                        last ? ".last" : "");
+                        purpose.suffix);
     }
 
     /**
@@ -75,6 +98,11 @@ public record SnapshotName(Path file, String tenant, Instant takenAt, Optional<S
         }
     }
 
+    /** Returns whether this is the final snapshot of a deleted tenant. */
+    public boolean last() {
+        return purpose == Purpose.LAST;
+    }
+
     public boolean isOfDataStore() {
         return tenant.endsWith(DATA_STORE);
     }
@@ -96,7 +124,7 @@ public record SnapshotName(Path file, String tenant, Instant takenAt, Optional<S
                     name.group("tenant"),
                     TIME.parse(name.group("time"), Instant::from),
                     id.matches() ? Optional.of(id.group("tenantId")) : Optional.empty(),
-                    name.group("last") != null));
+                    Purpose.of(name.group("purpose"))));
         } catch (DateTimeParseException e) {
             return Optional.empty();
         }

@@ -3,6 +3,7 @@ package io.hcp.core.internal.blueprint;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.EncryptionProvider;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,22 @@ public record EncryptionState(List<String> keys, List<String> resources) {
     /** Returns a copy that also has the keys and resources of {@code other}, so it can decrypt the objects of both. */
     public EncryptionState reading(EncryptionState other) {
         return new EncryptionState(joined(keys, other.keys), joined(resources, other.resources));
+    }
+
+    /** Returns a copy that can also decrypt with these keys. */
+    public EncryptionState reading(Collection<String> moreKeys) {
+        return reading(new EncryptionState(List.copyOf(moreKeys), List.of()));
+    }
+
+    /** Returns the highest number of any key; 0 if there is no key. Each rotation uses a higher number. */
+    public int newestNumber() {
+        return keys.stream().mapToInt(EncryptionState::number).max().orElse(0);
+    }
+
+    /** Returns a copy without the stored keys whose number is lower than {@code first}. */
+    public EncryptionState since(int first) {
+        return new EncryptionState(
+                keys.stream().filter(key -> isKms(key) || number(key) >= first).toList(), resources);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.CertificateConfig;
 import io.hcp.core.internal.blueprint.EncryptionState;
@@ -14,7 +15,9 @@ import io.hcp.pki.Credential;
 import io.hcp.pki.PkiPolicy;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,8 +25,25 @@ import java.util.TreeMap;
  * Derives the spec, CAs, keys and stored state of a restored tenant from a snapshot. Also checks that the snapshot can
  * be restored into the tenant.
  */
-public record Restoration(SnapshotSource source, SnapshotHead head) {
+public final class Restoration {
     static final String ENCRYPTION = "pki/encryption/";
+
+    private final SnapshotSource source;
+    private final SnapshotHead head;
+    private volatile Set<String> keysInUse = Set.of();
+
+    private Restoration(SnapshotSource source, SnapshotHead head) {
+        this.source = source;
+        this.head = head;
+    }
+
+    public SnapshotSource source() {
+        return source;
+    }
+
+    public SnapshotHead head() {
+        return head;
+    }
 
     /** Reads the snapshot's header. */
     public static Restoration of(SnapshotSource source) {
@@ -47,7 +67,7 @@ public record Restoration(SnapshotSource source, SnapshotHead head) {
         if (known.isPresent()) {
             TenantControlPlane currentSpec = known.orElseThrow().spec();
             requireDataStore(currentSpec);
-            return currentSpec;
+            return withVersion(currentSpec, submitted.kubernetesVersion());
         }
         if (submitted.name().equals(name)) {
             return submitted;
@@ -59,6 +79,21 @@ public record Restoration(SnapshotSource source, SnapshotHead head) {
                 .withAddons(addons -> addons.konnectivityAddress(Optional.empty())
                         .konnectivityHostname(Optional.empty())
                         .konnectivityPort(Optional.empty()));
+    }
+
+    /** Chooses the Kubernetes version of an existing tenant. API servers cannot read objects of a later minor version. */
+    private TenantControlPlane withVersion(TenantControlPlane current, KubernetesVersion ofSnapshot) {
+        KubernetesVersion version = current.kubernetesVersion();
+        if (ofSnapshot.minor() > version.minor()) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "snapshot %s has objects of Kubernetes %s, which tenant \"%s\" cannot read with version %s"
+                            .formatted(head.id(), ofSnapshot, current.name(), version),
+                    "upgrade the tenant to " + ofSnapshot + " first, or restore the snapshot under another name");
+        }
+        return source.rollsBack() && ofSnapshot.compareTo(version) < 0
+                ? current.withKubernetesVersion(ofSnapshot)
+                : current;
     }
 
     private void requireDataStore(TenantControlPlane currentSpec) {
@@ -188,7 +223,17 @@ public record Restoration(SnapshotSource source, SnapshotHead head) {
 
     /** Reads the whole snapshot to verify it, and returns a summary. */
     public String verify() {
-        TenantSnapshot found = source.read(SnapshotReader::verify);
+        TenantSnapshot found = source.read(snapshot -> {
+            keysInUse = KeysInUse.of(snapshot);
+            return snapshot.summary();
+        });
         return "%d keys as of revision %d, %s".formatted(found.keys(), found.revision(), found.takenAt());
+    }
+
+    /** Returns the encryption keys that objects of the snapshot need, but that it does not list. Empty until {@link #verify} has run. */
+    public List<String> unlistedKeys() {
+        return keysInUse.stream()
+                .filter(key -> !head.tenant().encryption().keys().contains(key))
+                .toList();
     }
 }

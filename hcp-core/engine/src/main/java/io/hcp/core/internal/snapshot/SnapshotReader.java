@@ -176,6 +176,11 @@ public final class SnapshotReader implements AutoCloseable {
         while (next().isPresent()) {
             // Reading an entry verifies it.
         }
+        return summary();
+    }
+
+    /** Returns the snapshot's metadata, with the entries that were read so far. */
+    TenantSnapshot summary() {
         return head.summary(keys, bytes);
     }
 

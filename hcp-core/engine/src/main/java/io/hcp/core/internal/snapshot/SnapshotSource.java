@@ -17,9 +17,15 @@ import java.util.function.Function;
  * @param dataStore the datastore for a tenant that is created from the snapshot; if empty, the datastore in the
  *     snapshot's spec is used
  * @param addresses whether a tenant that the Kubernetes backend creates from the snapshot keeps its IP addresses
+ * @param rollsBack whether an existing tenant returns to the snapshot's Kubernetes version
  */
 public record SnapshotSource(
-        String name, Content content, String identity, Optional<DataStoreProfile> dataStore, Addresses addresses) {
+        String name,
+        Content content,
+        String identity,
+        Optional<DataStoreProfile> dataStore,
+        Addresses addresses,
+        boolean rollsBack) {
     /** Determines whether a restored tenant requests its previous IP addresses or gets new ones. */
     public enum Addresses {
         /** The tenant requests the addresses that it had when the snapshot was taken. */
@@ -36,7 +42,23 @@ public record SnapshotSource(
      * Creates a source that restores a tenant with the datastore and the IP addresses that are named in the snapshot.
      */
     public SnapshotSource(String name, Content content, String identity) {
-        this(name, content, identity, Optional.empty(), Addresses.KEPT);
+        this(name, content, identity, Optional.empty(), Addresses.KEPT, false);
+    }
+
+    public SnapshotSource withContent(Content changed) {
+        return new SnapshotSource(name, changed, identity, dataStore, addresses, rollsBack);
+    }
+
+    public SnapshotSource into(DataStoreProfile changed) {
+        return new SnapshotSource(name, content, identity, Optional.of(changed), addresses, rollsBack);
+    }
+
+    public SnapshotSource at(Addresses changed) {
+        return new SnapshotSource(name, content, identity, dataStore, changed, rollsBack);
+    }
+
+    public SnapshotSource rollingBack() {
+        return new SnapshotSource(name, content, identity, dataStore, addresses, true);
     }
 
     /** Supplies the encrypted bytes of a snapshot. */

@@ -16,6 +16,7 @@ import io.hcp.api.spi.TenantHealth;
 import io.hcp.api.spi.TenantLease;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
+import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
@@ -56,7 +57,7 @@ final class ClusterTenant implements EngineTenant {
     /** The custom resource as it was when the reconcile was planned. */
     private volatile Optional<TenantResource> reconciled = Optional.empty();
 
-    private record Prepared(ClusterPlan planned, StepContext.Factory contexts) implements PreparedPlan {
+    private record Prepared(ClusterPlan planned, StepContext.Factory contexts, DataCheck data) implements PreparedPlan {
         @Override
         public Plan plan() {
             return planned.plan();
@@ -64,7 +65,11 @@ final class ClusterTenant implements EngineTenant {
 
         @Override
         public String run(PlanStep step, TenantLease lease) {
-            return planned.steps().step(step.id()).run(contexts.create((Lease) lease, planned.steps()));
+            String evidence = planned.steps().step(step.id()).run(contexts.create((Lease) lease, planned.steps()));
+            if (plan().kind() != PlanKind.DELETE) {
+                data.afterStep((Lease) lease);
+            }
+            return evidence;
         }
     }
 
@@ -115,7 +120,7 @@ final class ClusterTenant implements EngineTenant {
     }
 
     private PreparedPlan prepare(ClusterPlan planned) {
-        return new Prepared(planned, base.contexts);
+        return new Prepared(planned, features.contexts, features.data);
     }
 
     @Override
@@ -137,6 +142,7 @@ final class ClusterTenant implements EngineTenant {
     public void refused(Lease lease, HcpException problem) {
         if (!problem.retryable()) {
             base.journal.refuse(lease, Ids.operation(base.namespace.random()), problem, reconciled);
+            features.data.records().update(lease);
             features.renewal.renewUnchanged(lease);
             features.conditions.afterRefusal(lease);
         }

@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.rollout.TrialPod;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
 import io.hcp.core.internal.cluster.state.AdmittedDrift;
 import io.hcp.core.internal.cluster.state.CertificateStore;
+import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.ObservedChanges;
@@ -23,7 +24,6 @@ import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.status.Events;
 import io.hcp.core.internal.cluster.status.StatusWriter;
-import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.time.Time;
 
 /**
@@ -49,7 +49,7 @@ final class TenantBase {
     final TenantRenderer renderer;
     final AdmittedDrift drift;
     final ServerSideApply applier;
-    final StepContext.Factory contexts;
+    final DataRecords dataRecords;
     final ApiServers apiServers;
     final PodDiagnostics diagnostics;
     final WorkloadWatch watch;
@@ -74,7 +74,7 @@ final class TenantBase {
         renderer = new TenantRenderer(names, resource, cache, stores);
         drift = new AdmittedDrift(objects);
         applier = new ServerSideApply(cache, objects, drift);
-        contexts = new StepContext.Factory(resource, renderer, applier, journal);
+        dataRecords = new DataRecords(resource, cache);
         apiServers = new ApiServers(cluster, time, resource, cache, workloads, certificates);
         diagnostics = new PodDiagnostics(workloads, objects);
         watch = new WorkloadWatch(cluster, time, cache, journal, diagnostics);

@@ -14,10 +14,12 @@ import io.hcp.core.internal.cluster.certificates.CertificateSteps;
 import io.hcp.core.internal.cluster.certificates.NamedCertificates;
 import io.hcp.core.internal.cluster.certificates.SecretExposure;
 import io.hcp.core.internal.cluster.certificates.ServedCertificates;
+import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.controller.ManagedTenant;
 import io.hcp.core.internal.cluster.controller.TenantConditions;
 import io.hcp.core.internal.cluster.controller.TenantHealthCheck;
 import io.hcp.core.internal.cluster.controller.TenantMonitor;
+import io.hcp.core.internal.cluster.credentials.SupersededTokens;
 import io.hcp.core.internal.cluster.credentials.TenantCredentials;
 import io.hcp.core.internal.cluster.datastore.DataStoreSteps;
 import io.hcp.core.internal.cluster.deletion.DeletionPlanner;
@@ -50,6 +52,7 @@ import io.hcp.core.internal.cluster.provisioning.BootstrapSteps;
 import io.hcp.core.internal.cluster.provisioning.ContainerSecrets;
 import io.hcp.core.internal.cluster.provisioning.ControlPlaneSteps;
 import io.hcp.core.internal.cluster.provisioning.Convergence;
+import io.hcp.core.internal.cluster.provisioning.KeyRolloutSteps;
 import io.hcp.core.internal.cluster.provisioning.NamespaceIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningPlanner;
@@ -69,6 +72,7 @@ import io.hcp.core.internal.cluster.snapshot.RestorePlanner;
 import io.hcp.core.internal.cluster.snapshot.RestoreSteps;
 import io.hcp.core.internal.cluster.snapshot.Snapshots;
 import io.hcp.core.internal.cluster.state.ProvidedSecrets;
+import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.upgrade.CheckedRollout;
 import io.hcp.core.internal.cluster.upgrade.ClusterUpgrade;
 import io.hcp.core.internal.cluster.upgrade.UpgradePlanner;
@@ -82,6 +86,8 @@ import io.hcp.core.internal.cluster.upgrade.UpgradeSteps;
  */
 final class TenantFeatures implements ManagedTenant {
     final TenantBase base;
+    final DataCheck data;
+    final StepContext.Factory contexts;
     final CertificateStatus certificateStatus;
     final CertificateRenewal renewal;
     final TenantProbe probe;
@@ -99,10 +105,11 @@ final class TenantFeatures implements ManagedTenant {
     TenantFeatures(TenantBase b) {
         base = b;
         var kms = new KmsCoverage(b.names, b.resource, b.cache, b.status);
-        var encryption = new EncryptionKeySteps(b.names, b.cache, b.renderer);
+        var encryption = new EncryptionKeySteps(b.names, b.cache, b.renderer, b.dataRecords);
 
         var provided = new ProvidedSecrets(b.cluster, b.time);
-        var authorities = new AuthoritySteps(b.names, b.cache, b.renderer, b.certificates, provided, b.stores, b.clock);
+        var authorities = new AuthoritySteps(
+                b.names, b.cache, b.renderer, b.certificates, provided, b.stores, b.clock, b.dataRecords);
         certificateStatus = new CertificateStatus(b.resource, b.cache, b.certificates, b.status, b.clock);
         renewal = new CertificateRenewal(b.resource, b.cache, b.certificates, b.clock, b.namespace.renewal());
         var certificates = new CertificateSteps(b.renderer, b.certificates, certificateStatus, b.journal, b.clock);
@@ -123,6 +130,9 @@ final class TenantFeatures implements ManagedTenant {
 
         var connections = new EtcdConnections(
                 b.cluster.pods(), b.time, b.resource, b.cache, b.workloads, b.certificates, b.stores);
+        data = new DataCheck(
+                b.resource, b.cache, b.dataRecords, connections, b.watch, b.cache.newValue(), b.cache.newValue());
+        contexts = new StepContext.Factory(b.resource, b.renderer, b.applier, b.journal, data);
         EtcdSteps etcd = etcd(b, connections);
         var space = new EtcdSpaceMonitor(b.time, b.resource, b.workloads, b.journal, connections, b.cache.newValue());
         var members = new MemberReadiness(b.resource, b.cache, b.workloads, b.status);
@@ -149,6 +159,7 @@ final class TenantFeatures implements ManagedTenant {
                         new NamedCertificates(b.cluster, provided), new ContainerSecrets(b.cluster), provided, b.clock),
                 inspector,
                 new TenantObserver(b.workloads, b.certificates, b.renderer, b.drift, b.stores, b.journal),
+                data,
                 planner);
         var resolver = new SpecResolver(new EgressChoice(b.cluster), new NamespaceIds(b.cluster), b.namespace.random());
         var convergence = new Convergence(b.resource, b.cache, b.reader, provisioner);
@@ -163,8 +174,19 @@ final class TenantFeatures implements ManagedTenant {
                 b.clock,
                 b.resource,
                 b.cache,
+                b.certificates,
                 new RotationSteps(
-                        b.clock, b.cache, b.journal, b.apiServers, encryption, kms, convergence, store, nodes));
+                        b.clock,
+                        b.cache,
+                        b.journal,
+                        b.apiServers,
+                        encryption,
+                        kms,
+                        new SupersededTokens(b.cluster, b.resource, b.apiServers),
+                        store,
+                        nodes),
+                new KeyRolloutSteps(
+                        certificates, etcd, planner.controlPlane(), planner.readiness(), planner.bootstrap()));
         var upgrades = new UpgradePlanner(
                 b.resource,
                 new UpgradeSteps(
@@ -196,11 +218,29 @@ final class TenantFeatures implements ManagedTenant {
                 provisioner,
                 deletion.steps(),
                 new RestoreSteps(
-                        b.clock, b.resource, b.cache, spec, authorities, encryption, kms, connections, emptyEtcd));
+                        b.clock,
+                        b.resource,
+                        b.cache,
+                        b.journal,
+                        spec,
+                        authorities,
+                        encryption,
+                        kms,
+                        connections,
+                        data,
+                        emptyEtcd));
         snapshots = new Snapshots(
-                b.clock, b.namespace.random(), b.resource, b.cache, b.certificates, b.stores, connections, resolver);
+                b.clock,
+                b.namespace.random(),
+                b.resource,
+                b.cache,
+                b.certificates,
+                b.stores,
+                connections,
+                data,
+                resolver);
 
-        conditions = new TenantConditions(b.status, probe, certificateStatus, exposure, kms, members, store);
+        conditions = new TenantConditions(data, b.status, probe, certificateStatus, exposure, kms, members, store);
         health = new TenantHealthCheck(b.cluster, b.time, b.resource, b.workloads, b.apiServers);
         monitor = new TenantMonitor(b.resource, b.cache, b.changes, b.journal, b.certificates, inspector, rotations);
     }

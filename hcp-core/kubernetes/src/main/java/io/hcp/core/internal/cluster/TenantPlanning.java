@@ -47,7 +47,8 @@ record TenantPlanning(
         return toSpec(PlanKind.APPLY, submitted, stored);
     }
 
-    private ClusterPlan toSpec(PlanKind kind, TenantControlPlane submitted, StoredTenant stored) {
+    private ClusterPlan toSpec(PlanKind kind, TenantControlPlane submitted, StoredTenant read) {
+        StoredTenant stored = provisioner.data().inspect() ? reader.read() : read;
         return OpenAdoption.of(stored)
                 .map(open -> adopter.toApply(kind, submitted, open))
                 .orElseGet(() ->

@@ -143,7 +143,8 @@ class PodsSafetyTest {
         with(hcp -> assertThat(hcp.plan("acme").isEmpty()).isTrue());
         assertThat(treasures()).isEqualTo(before);
         assertThat(object(OWN).annotation(RECORD).orElseThrow()).contains("secretbox-1");
-        assertThat(object("Secret acme-ca").object("metadata", "annotations")).containsOnlyKeys("hcp.io/served");
+        assertThat(object("Secret acme-ca").object("metadata", "annotations"))
+                .containsOnlyKeys("hcp.io/served", "hcp.io/data-record");
     }
 
     @Test

@@ -53,7 +53,8 @@ public final class Fingerprints {
         return values.isEmpty() ? Optional.empty() : Optional.of(digest(JsonText.write(values)));
     }
 
-    private static String digest(String text) {
+    /** Returns the first eight bytes of the SHA-256 of a text, in hexadecimal. */
+    public static String digest(String text) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, 8);

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.CertificateStore;
+import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.KeyAnnotations;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -38,7 +39,8 @@ public record AuthoritySteps(
         CertificateStore certificates,
         ProvidedSecrets provided,
         StoreLookup stores,
-        IssuingClock clock) {
+        IssuingClock clock,
+        DataRecords dataRecords) {
     /**
      * Returns the step that creates the missing CAs and the service account key. This is safe, because the plan is
      * blocked if a missing CA has signed certificates that are in use.
@@ -103,7 +105,7 @@ public record AuthoritySteps(
                 () -> {
                     Optional<ClusterObject> caSecret = cache.caSecret();
                     if (Served.of(caSecret) == Served.NO) {
-                        cache.update(lease, Served.record(caSecret.orElseThrow(), true));
+                        cache.update(lease, dataRecords.annotate(Served.record(caSecret.orElseThrow(), true)));
                     }
                     return caSecret;
                 },

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.controller;
 
 import io.hcp.core.internal.cluster.certificates.CertificateStatus;
 import io.hcp.core.internal.cluster.certificates.SecretExposure;
+import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
 import io.hcp.core.internal.cluster.probe.TenantProbe;
@@ -10,10 +11,11 @@ import io.hcp.core.internal.cluster.status.StatusWriter;
 import io.hcp.core.internal.gateway.Lease;
 
 /**
- * Updates the status conditions that are not written by any step of a plan. This happens before each operation, and
+ * Updates the data record, and the status conditions that are not written by any step of a plan. This happens before each operation, and
  * after a spec was rejected.
  */
 public record TenantConditions(
+        DataCheck data,
         StatusWriter status,
         TenantProbe probe,
         CertificateStatus certificates,
@@ -22,6 +24,7 @@ public record TenantConditions(
         MemberReadiness members,
         RotationStore rotation) {
     public void beforeOperation(Lease lease) {
+        data.update(lease);
         certificates.publish(lease);
         kms.update(lease);
         exposure.recheck(lease);

@@ -46,6 +46,11 @@ final class StatusSchema {
                         Codecs.TEXT,
                         "Copy of the annotation hcp.io/record, in which hcp stores internal state of the tenant."));
         fields.put(
+                "dataRecord",
+                field(
+                        Codecs.TEXT,
+                        "Copy of the record of the encryption keys, key rotations and Kubernetes version that the tenant's data needs."));
+        fields.put(
                 "assigned",
                 field(
                         Codecs.TEXT,

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -50,6 +51,13 @@ public record AcceptedCredentials(TenantConnection api) {
             delete(new LabelledSecret(NAMESPACE, request.accountName(), request.uid()));
         }
         return !found.isEmpty();
+    }
+
+    /** Revokes a request's credentials, except the one whose Secret in the tenant has this name. */
+    void revokeExcept(CredentialRequest request, Optional<String> kept) {
+        secretsOf(request).stream()
+                .filter(secret -> !kept.equals(Optional.of(secret.name())))
+                .forEach(this::delete);
     }
 
     /**

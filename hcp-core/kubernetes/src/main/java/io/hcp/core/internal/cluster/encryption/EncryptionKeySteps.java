@@ -7,6 +7,7 @@ import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.pki.KeyFiles;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.TenantRenderer;
 import io.hcp.core.internal.cluster.step.ClusterStep;
@@ -21,7 +22,8 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Creates the keys for encryption at rest. Each key has its own Secret, which is never overwritten. */
-public record EncryptionKeySteps(TenantNames names, ObjectCache cache, TenantRenderer renderer) {
+public record EncryptionKeySteps(
+        TenantNames names, ObjectCache cache, TenantRenderer renderer, DataRecords dataRecords) {
     private static final int KEY_BYTES = 32;
 
     /** Creates the key that the spec asks for. */
@@ -46,6 +48,7 @@ public record EncryptionKeySteps(TenantNames names, ObjectCache cache, TenantRen
         next.storedKeys().stream()
                 .filter(key -> !present.keys().contains(key))
                 .forEach(key -> store(context.lease(), key, randomKey()));
+        dataRecords.change(context.lease(), record -> record.withEncryption(next));
         context.editRecord(tenant -> tenant.withEncryption(next));
         return next;
     }

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -66,6 +67,16 @@ public record EtcdConnections(
                 ? part.get().keys(work)
                 : withMemberOtherThan("", etcd -> work.with(new TenantKeys(etcd.keys(), KeySpace.DEDICATED)));
     }
+    /** Like {@link #withKeys}, but each request to a dedicated etcd has a short time limit. */
+    public <T> T queryKeys(TenantControlPlane tenant, Function<TenantKeys, T> work) {
+        Optional<StorePart> part = StorePart.of(stores, tenant);
+        return part.isPresent()
+                ? part.get().keys(work::apply)
+                : query(
+                        workloads.readyMembers(),
+                        (etcd, endpoints) -> work.apply(new TenantKeys(etcd.keys(), KeySpace.DEDICATED)));
+    }
+
     /**
      * Runs {@code work} on a ready etcd member other than {@code joining}. The joining member may still be a learner,
      * and a learner rejects most requests.

@@ -36,7 +36,7 @@ public record EtcdSteps(
                 .with(Downtime.UNTIL_ROLLOUT);
     }
 
-    ClusterStep roll() {
+    public ClusterStep roll() {
         return ClusterStep.of(
                         StepIds.ROLL_DATASTORE,
                         ClusterPlanBuilder.ETCD_ROLL,

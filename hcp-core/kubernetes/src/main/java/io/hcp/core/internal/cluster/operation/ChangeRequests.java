@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.operation;
 
+import io.hcp.api.Condition;
 import io.hcp.api.RotationStatus;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -11,6 +12,8 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.request.Request;
+import io.hcp.core.internal.cluster.rotation.RotationState;
+import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.upgrade.UpgradePath;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantRotation;
@@ -91,11 +94,33 @@ public record ChangeRequests(
         if (open.isEmpty() && effect.repeated() && request.isUntouched()) {
             throw repeated(number);
         }
-        return open.map(found -> "stage " + found.stage() + (found.paused() ? ", paused" : "")
+        return open.map(found -> "stage " + found.stage() + (found.paused() ? ", paused" : "") + delay(request)
                 + found.users().stream()
                         .limit(3)
                         .map(user -> "; still used by " + user)
                         .collect(Collectors.joining()));
+    }
+
+    /** Returns what delays the tenant's reconcile, and with it the rotation; an empty string if nothing does. */
+    private String delay(Request request) {
+        return cluster.objects()
+                .get(Kind.TENANT, request.tenant())
+                .flatMap(tenant -> new StatusView(tenant).condition(Condition.RECONCILED))
+                .filter(condition -> condition.status() == Condition.Status.FALSE
+                        && !condition.reason().equals("Progressing"))
+                .map(condition -> "; the tenant reports " + condition.reason() + ": " + condition.message())
+                .orElse("");
+    }
+
+    /** Returns the status fields of a finished request. They name what a rotation has left unchanged. */
+    Map<String, Object> result(Request request) {
+        return cluster.objects()
+                .get(Kind.TENANT, request.tenant())
+                .filter(any -> request.object().object("spec").containsKey(ROTATE))
+                .flatMap(tenant -> tenant.conditionMessage(Condition.KEYS_ROTATED, "True"))
+                .filter(message -> message.contains(RotationState.NOT_UPDATED))
+                .map(message -> Map.<String, Object>of("message", message))
+                .orElse(Map.of());
     }
 
     /**

@@ -64,7 +64,10 @@ record RequestedWork(
         try {
             if (ChangeRequests.isOne(request)) {
                 Optional<String> waiting = changes.execute(request, lease);
-                return note(request, found -> waiting.map(found::waiting).orElseGet(() -> found.done(Map.of())))
+                return note(
+                                request,
+                                found -> waiting.map(found::waiting)
+                                        .orElseGet(() -> found.done(changes.result(request))))
                         && waiting.isPresent();
             }
             if (!isSnapshot) {
@@ -115,6 +118,7 @@ record RequestedWork(
             return; // An earlier attempt started this restore, so resume it.
         }
         outcome.flatMap(ended -> ended.object().text("status", "endedAt"))
+                .or(() -> new RestoreTarget(cluster, lease).completedAt(request))
                 .or(() -> tenant(request)
                         .flatMap(resource -> DoneOperations.doneAt(resource, request)
                                 .or(() -> DoneOperations.begunAt(resource, request)
@@ -197,6 +201,7 @@ record RequestedWork(
 
     private void noteDone(Request request, String end) {
         new RestoreTarget(cluster, lease).edit(request, resource -> DoneOperations.with(resource, request, end));
+        new RestoreTarget(cluster, lease).recordCompletion(request, end);
     }
 
     private void requireAsked(Request request) {

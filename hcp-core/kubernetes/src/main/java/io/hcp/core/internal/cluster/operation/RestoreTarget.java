@@ -9,11 +9,15 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
+import io.hcp.pki.Authority;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -77,6 +81,28 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
         ConflictRetry.run(() -> cluster.objects()
                 .get(Kind.TENANT, request.tenant())
                 .map(resource -> cluster.objects().replace(lease, change.apply(resource))));
+    }
+
+    /** Returns when the restore completed according to the tenant's data record, which outlives its custom resource. */
+    Optional<String> completedAt(Request request) {
+        return caSecret(request)
+                .flatMap(DataRecord::on)
+                .map(record -> record.restores().get(DoneOperations.key(request)));
+    }
+
+    void recordCompletion(Request request, String end) {
+        ConflictRetry.run(() -> caSecret(request)
+                .flatMap(secret -> DataRecord.on(secret)
+                        .filter(record -> !record.restores().containsKey(DoneOperations.key(request)))
+                        .map(record -> record.withRestores(Map.of(DoneOperations.key(request), end))
+                                .withCounter(record.counter() + 1))
+                        .map(record -> cluster.objects()
+                                .replace(lease, secret.withAnnotation(DataRecord.ANNOTATION, record.text())))));
+    }
+
+    private Optional<ClusterObject> caSecret(Request request) {
+        return cluster.objects()
+                .get(Kind.SECRET, new TenantNames(cluster.namespace(), request.tenant()).authority(Authority.CLUSTER));
     }
 
     private void record(Request request, Optional<String> uid) {

@@ -6,6 +6,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.spec.form.Fingerprints;
 import io.hcp.pki.Authority;
 import io.hcp.pki.KeyGenerations;
 import io.hcp.pki.PkiTexts;
@@ -187,6 +188,11 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
     /** Returns an encryption key in Base64; empty if it is missing or damaged. */
     public Optional<String> encryptionKey(String name) {
         return text(names.encryptionKey(name), "key").filter(TenantSecrets::isKey);
+    }
+
+    /** Returns the start of the SHA-256 of an encryption key, which identifies the key without revealing it. */
+    public Optional<String> fingerprint(String name) {
+        return encryptionKey(name).map(Fingerprints::digest);
     }
 
     private static boolean isKey(String text) {

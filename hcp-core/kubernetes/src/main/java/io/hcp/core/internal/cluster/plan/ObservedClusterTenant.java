@@ -188,6 +188,13 @@ public record ObservedClusterTenant(
         return paths == null ? Drift.between(desired.tree(), found.tree()) : paths;
     }
 
+    /** Whether applying a workload changes the image or the arguments of a container. */
+    public boolean changesContainer(ClusterObject workload, String container) {
+        return drift(workload).stream()
+                .anyMatch(path ->
+                        path.contains("[" + container + "].args") || path.contains("[" + container + "].image"));
+    }
+
     /** Whether applying a workload replaces its pods. */
     public boolean isRoll(ClusterObject workload) {
         return Drift.isRoll(drift(workload));

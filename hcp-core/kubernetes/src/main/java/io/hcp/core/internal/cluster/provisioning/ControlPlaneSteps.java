@@ -57,7 +57,7 @@ public record ControlPlaneSteps(
                         "every replica must be able to decrypt with the new key before any replica encrypts with it",
                         after);
             }
-            plan.add(roll(plan), observed.reasonToRoll(deployment.get()), observed.sharesKey() ? plan.ids() : after);
+            plan.add(roll(plan), reasonToRoll(observed, deployment.get()), observed.sharesKey() ? plan.ids() : after);
         } else if (plan.spec().addons().konnectivity()
                 && observed.outdatedCertificates().contains(TunnelServer.CERTIFICATE)) {
             plan.add(roll(plan), "the Konnectivity server reads its certificate only at startup", after);
@@ -91,9 +91,24 @@ public record ControlPlaneSteps(
                 .with(Downtime.UNTIL_ROLLOUT);
     }
 
+    ClusterStep roll() {
+        return ClusterStep.of(StepIds.ROLL_CONTROL_PLANE, Duration.ofMillis(300), this::apply);
+    }
+
+    /** Returns why the replicas are replaced, with a warning if the KMS plugin changes while the data depends on it. */
+    private static String reasonToRoll(ObservedClusterTenant observed, ClusterObject deployment) {
+        boolean changesPlugin = observed.record()
+                        .filter(record -> record.encryption().usesKms())
+                        .isPresent()
+                && observed.changesContainer(deployment, "kms-plugin");
+        return observed.reasonToRoll(deployment)
+                + (changesPlugin
+                        ? ". Warning: the new KMS plugin must decrypt what the old one encrypted; to move to another key, go through a local key first"
+                        : "");
+    }
+
     private ClusterStep roll(ClusterPlanBuilder plan) {
-        return ClusterStep.of(StepIds.ROLL_CONTROL_PLANE, Duration.ofMillis(300), this::apply)
-                .losing(Irreversible.upgrade(plan.spec(), plan.observed().record()));
+        return roll().losing(Irreversible.upgrade(plan.spec(), plan.observed().record()));
     }
 
     private String apply(StepContext context) {

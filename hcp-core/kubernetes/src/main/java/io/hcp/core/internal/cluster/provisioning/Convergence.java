@@ -1,10 +1,7 @@
 package io.hcp.core.internal.cluster.provisioning;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -19,16 +16,13 @@ import io.hcp.core.internal.plan.Obstacles;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.spec.AssignedEndpoint;
-import java.time.Duration;
 import java.util.stream.Collectors;
 
 /**
- * Reconciles a tenant to a spec from within a step of a rotation or an upgrade, by creating and running a nested plan.
+ * Reconciles a tenant to a spec from within a step of an upgrade, by creating and running a nested plan.
  */
 public record Convergence(
         TenantResourceClient resource, ObjectCache cache, TenantReader reader, Provisioner provisioner) {
-    /** How long to wait for a terminating replica to disappear. This is longer than a normal shutdown takes. */
-    private static final Duration ENDING = Duration.ofMinutes(3);
 
     /**
      * Creates the nested plan and returns its context. {@code desired} may differ from the stored spec only in its
@@ -74,21 +68,8 @@ public record Convergence(
         if (!context.isPlanned(StepIds.AWAIT_ROLLOUT)) {
             provisioner.planner().readiness().awaitRollout().run(context);
         }
-        reader.workloads().terminatingReplicas().forEach(this::awaitEnd);
+        provisioner.planner().readiness().awaitOldReplicas();
         provisioner.planner().bootstrap().publish().run(context);
         return cache.replicas().stream().map(PodView::name).collect(Collectors.joining(", ", "replicas ", ""));
-    }
-    /**
-     * Waits until a terminating replica is gone. A Deployment's status ignores terminating pods, but they still serve
-     * requests and encrypt data with the old keys.
-     */
-    private void awaitEnd(ClusterObject pod) {
-        StepActivity.show("waiting for pod " + pod.name() + " to terminate");
-        if (!reader.objects().awaitEnd(pod, ENDING)) {
-            throw new HcpException(
-                    ErrorKind.TIMEOUT,
-                    "old replica " + pod.name() + " did not terminate within " + ENDING,
-                    "check its node; if the node is permanently gone, force-delete the pod, then reconcile the tenant");
-        }
     }
 }

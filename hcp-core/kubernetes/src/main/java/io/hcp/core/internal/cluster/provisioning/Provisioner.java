@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.provisioning;
 
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
+import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.pki.CaPresence;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
@@ -18,6 +19,7 @@ public record Provisioner(
         SpecReferences references,
         TenantInspector inspector,
         TenantObserver observer,
+        DataCheck data,
         ProvisioningPlanner planner) {
     /** Creates the plan for a spec whose defaults are resolved. The spec may differ from the stored spec. */
     public ClusterPlan plan(
@@ -35,6 +37,7 @@ public record Provisioner(
     private ClusterPlan plan(
             PlanKind kind, TenantControlPlane spec, StoredTenant stored, RequestedChanges requested, boolean isChange) {
         long changesSeen = changes.count();
+        data.require(spec, stored.secrets());
         if (isChange) {
             references.require(spec);
         } else {

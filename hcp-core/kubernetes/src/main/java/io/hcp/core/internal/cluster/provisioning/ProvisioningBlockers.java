@@ -3,11 +3,13 @@ package io.hcp.core.internal.cluster.provisioning;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.endpoint.EndpointPlanner;
 import io.hcp.core.internal.cluster.etcd.EtcdPlanner;
 import io.hcp.core.internal.cluster.etcd.ObservedMembers;
 import io.hcp.core.internal.cluster.etcd.VolumeObstacles;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
+import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.plan.Obstacles;
@@ -73,7 +75,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                                         ? ""
                                         : "if the tenant was retained, restore Secret %2$s-ca from a backup, which has a copy. Otherwise ")
                                 + "restore the annotation from a backup of the object. Without one, set it to {\"renderRevision\":%1$d}; if there are"
-                                + " Secrets %2$s-encryption-*, list these keys, oldest first, and the encrypted resources, as in"
+                                + " Secrets %2$s-encryption-*, list these keys, newest first, and the encrypted resources, as in"
                                 + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}")
                         .formatted(revision, name()));
     }
@@ -113,6 +115,22 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                 "the CA Secrets of " + tenant() + " are missing, but its datastore exists",
                 "restore Secrets %1$s-ca, %1$s-etcd, %1$s-proxy, %1$s-sa and, after a rotation, %1$s.generations from a backup, or restore the tenant from a snapshot: a new CA would lock out all clients and nodes that use the old CA"
                         .formatted(name()));
+    }
+
+    /** Blocks the replacement of an expired CA while the spec has a change that needs working pods to be safe. */
+    Optional<Obstacle> changeWithExpiredCa() {
+        boolean addsMembers = plan.ids().stream().anyMatch(id -> id.startsWith(StepIds.ROLL_DATASTORE))
+                && ObservedMembers.of(observed(), name())
+                        .filter(members -> members.set().replicas() < PodTopology.members(plan.spec()))
+                        .isPresent();
+        return Obstacles.when(
+                addsMembers
+                        || observed().sharesKey()
+                        || plan.reasons().toCreateKey().isPresent(),
+                ErrorKind.BLOCKED,
+                "the expired CA of " + tenant()
+                        + " cannot be replaced while its encryption settings or its etcd members change",
+                "undo the change of the encryption until the rotation is done. If members were added, roll the rotation back, and rotate without EtcdAuthority first");
     }
 
     public Optional<Obstacle> keys() {

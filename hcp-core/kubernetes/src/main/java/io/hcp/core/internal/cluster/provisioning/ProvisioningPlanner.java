@@ -37,13 +37,21 @@ public record ProvisioningPlanner(
     public StepPlan<ClusterStep> plan(PlanKind kind, ClusterPlanBuilder plan, RequestedChanges requested) {
         // A requested upgrade replaces the usual steps. It adds its own steps, which also apply all other spec changes
         // while moving from version to version.
-        requested.upgrade().ifPresentOrElse(upgrade -> upgrade.accept(plan), () -> {
+        if (requested.upgrade().isPresent()) {
+            requested.upgrade().get().accept(plan);
+        } else if (requested.position() == RequestedChanges.Position.ALONE) {
+            spec.plan(plan);
+            requested.rotation().accept(plan);
+        } else {
             planPreparation(plan);
             planWorkloads(plan);
             planContent(plan);
             planRequested(plan, requested);
-        });
+        }
         List<Obstacle> blockers = new ArrayList<>(new ProvisioningBlockers(plan).toApply());
+        if (requested.position() == RequestedChanges.Position.ALONE) {
+            new ProvisioningBlockers(plan).changeWithExpiredCa().ifPresent(blockers::add);
+        }
         if (requested.upgrade().isPresent()
                 && kind == PlanKind.APPLY
                 && !plan.changes().isEmpty()) {
@@ -76,7 +84,9 @@ public record ProvisioningPlanner(
         } else {
             Set<String> prepared = plan.ids();
             List<ClusterObject> untouched = etcd.plan(plan);
-            controlPlane.plan(plan, EtcdPlanner.exists(plan) ? plan.ids() : prepared, untouched);
+            // Only a new tenant starts both at once. Existing data is checked before an API server reads it.
+            boolean waits = EtcdPlanner.exists(plan) || plan.observed().hasServed();
+            controlPlane.plan(plan, waits ? plan.ids() : prepared, untouched);
         }
         if (!plan.isEmpty() || !plan.observed().bootstrapped()) {
             plan.add(readiness.awaitRollout(), "of every replica");
@@ -101,11 +111,12 @@ public record ProvisioningPlanner(
      * first, so that a failure to apply the manifests cannot delay it.
      */
     private void planRequested(ClusterPlanBuilder plan, RequestedChanges requested) {
-        if (requested.revokes()) {
+        boolean revokes = requested.position() == RequestedChanges.Position.BEFORE_MANIFESTS;
+        if (revokes) {
             requested.rotation().accept(plan);
         }
         plan.add(manifests.apply(), plan.observed().content().manifests());
-        if (!requested.revokes()) {
+        if (!revokes) {
             requested.rotation().accept(plan);
         }
     }

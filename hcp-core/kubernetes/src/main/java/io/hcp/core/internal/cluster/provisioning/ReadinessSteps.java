@@ -1,10 +1,13 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.certificates.SecretExposure;
 import io.hcp.core.internal.cluster.certificates.ServedCertificates;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.EtcdStart;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
 import io.hcp.core.internal.cluster.rollout.Rollout;
@@ -12,6 +15,7 @@ import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.plan.StepTitles;
+import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
 
@@ -25,6 +29,9 @@ public record ReadinessSteps(
         SecretExposure exposure,
         KmsCoverage kms) {
     private static final Duration READY_LIMIT = Duration.ofMinutes(4);
+
+    /** How long to wait for a terminating replica to disappear. This is longer than a normal shutdown takes. */
+    private static final Duration ENDING = Duration.ofMinutes(3);
 
     /**
      * Returns the step that waits until every replica runs the planned Kubernetes version and serves the latest
@@ -47,6 +54,38 @@ public record ReadinessSteps(
                     : versions + "; " + certificates.await(tenant.spec());
         });
     }
+    /**
+     * Returns the step that waits like {@link #awaitRollout}, and then until the old replicas are gone.
+     *
+     * @param needsAllMembers whether to wait for all etcd members instead of a quorum
+     */
+    public ClusterStep awaitReplacement(boolean needsAllMembers) {
+        return ClusterStep.of(StepIds.AWAIT_ROLLOUT, ClusterPlanBuilder.ROLLOUT, context -> {
+            TenantRecord tenant = context.record();
+            String versions = rollout.await(
+                    tenant, context.desired(), needsAllMembers ? StatefulSetView::isReady : StatefulSetView::hasQuorum);
+            String served = certificates.await(tenant.spec());
+            awaitOldReplicas();
+            return versions + "; " + served;
+        });
+    }
+
+    /**
+     * Waits until the terminating replicas are gone. A Deployment's status ignores terminating pods, but they still
+     * serve requests and encrypt data with the old keys.
+     */
+    void awaitOldReplicas() {
+        for (ClusterObject pod : apiServers.workloads().terminatingReplicas()) {
+            StepActivity.show("waiting for pod " + pod.name() + " to terminate");
+            if (!apiServers.workloads().objects().awaitEnd(pod, ENDING)) {
+                throw new HcpException(
+                        ErrorKind.TIMEOUT,
+                        "old replica " + pod.name() + " did not terminate within " + ENDING,
+                        "check its node; if the node is permanently gone, force-delete the pod, then reconcile the tenant");
+            }
+        }
+    }
+
     /**
      * Returns the step that waits until pods can be created in the tenant. The step then clears the status conditions
      * whose causes the operation has fixed.

@@ -10,6 +10,7 @@ import io.hcp.core.internal.cluster.state.AcceptedSpecs;
 import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.engine.Ids;
+import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.spec.AcceptedSpec;
 import io.hcp.core.internal.spec.ClusterDefaults;
 import io.hcp.core.internal.spec.SpecDefaults;
@@ -18,6 +19,7 @@ import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.ClusterRules;
 import io.hcp.core.internal.spec.rules.EncryptionRules;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -34,7 +36,9 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
      * only to new or changed specs do not reject the snapshot's spec, because it was valid when the snapshot was taken.
      */
     public TenantControlPlane resolve(
-            TenantControlPlane submitted, StoredTenant stored, Optional<TenantRecord> snapshot) {
+            TenantControlPlane submitted, StoredTenant stored, Optional<Restoration> restoration) {
+        Optional<TenantRecord> snapshot =
+                restoration.map(restore -> restore.head().tenant());
         Optional<TenantRecord> known = stored.before(submitted);
         TenantControlPlane resolved = complete(submitted, stored, known);
         SpecValidator.check(
@@ -47,10 +51,13 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                 .forEach(record -> EncryptionRules.requirePlugin(resolved, record.encryption()));
         known.filter(before -> before.bootstrapped() || before.servedVersion().isPresent())
                 .ifPresent(before -> {
-                    SpecValidator.checkChange(before.servedSpec(), resolved);
+                    // A restore replaces the data, so the version that wrote the current data does not matter.
+                    UnaryOperator<TenantControlPlane> from = spec ->
+                            restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec;
+                    SpecValidator.checkChange(from.apply(before.servedSpec()), resolved);
                     stored.resource()
                             .flatMap(TenantResource::chosenSpec)
-                            .ifPresent(chosen -> SpecValidator.checkChange(chosen, resolved));
+                            .ifPresent(chosen -> SpecValidator.checkChange(from.apply(chosen), resolved));
                 });
         return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
     }

@@ -72,7 +72,11 @@ public record ClusterRotation(
                             + open.get().condition().message(),
                     "wait for it to finish, or withdraw its old keys now (WithdrawNow); then start the new rotation");
         }
-        return open.orElseGet(() -> RotationState.following(last, rotation, cluster.serverTime(time.instant())));
+        return open.orElseGet(() -> RotationState.following(
+                last,
+                rotation,
+                cluster.serverTime(time.instant()),
+                reader.cache().secrets()));
     }
 
     @Override

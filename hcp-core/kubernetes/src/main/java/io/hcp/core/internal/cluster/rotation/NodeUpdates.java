@@ -15,6 +15,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -68,23 +69,26 @@ public record NodeUpdates(TenantConnection api, NodeKeys keys) {
 
     /**
      * Runs the update Job on each of these nodes, and returns the nodes that were updated. Nodes are updated one at a
-     * time until the first success, and then in batches of 10% of the nodes.
+     * time until the first success, and then in batches of 10% of the nodes. With {@link OldKubelets}, all are updated one at a time.
      */
     public List<String> run(List<String> nodes, Time time) {
         List<String> updated = new ArrayList<>();
         Deque<String> waiting = new ArrayDeque<>(nodes);
         int failures = 0;
+        Set<String> disruptive = keys.renew() ? OldKubelets.names(api) : Set.of();
         while (!waiting.isEmpty() && (failures < ENOUGH_FAILURES || !updated.isEmpty())) {
             StepActivity.show("%d of %d nodes are updated".formatted(updated.size(), nodes.size()));
-            int size = Math.min(waiting.size(), updated.isEmpty() ? 1 : Math.max(1, nodes.size() / 10));
-            List<String> batch = Stream.generate(waiting::remove)
-                    .limit(size)
-                    .filter(this::start)
-                    .toList();
+            int size = Math.min(
+                    waiting.size(), updated.isEmpty() || !disruptive.isEmpty() ? 1 : Math.max(1, nodes.size() / 10));
+            List<String> next = Stream.generate(waiting::remove).limit(size).toList();
+            Set<String> readyPods =
+                    disruptive.contains(next.get(0)) ? OldKubelets.readyPods(api, next.get(0)) : Set.of();
+            List<String> batch = next.stream().filter(this::start).toList();
             long begun = time.nanoTime();
             for (String node : batch) {
                 if (await(node, begun, time) && record(node)) {
                     updated.add(node);
+                    OldKubelets.awaitReady(api, node, readyPods, time);
                 } else {
                     failures++;
                 }
@@ -111,7 +115,7 @@ public record NodeUpdates(TenantConnection api, NodeKeys keys) {
                 && !Models.text(node, "metadata", "labels", "kubernetes.io/os").equals("windows");
     }
 
-    private static boolean hasCondition(Map<String, Object> object, String type) {
+    static boolean hasCondition(Map<?, ?> object, String type) {
         return object.get("status") instanceof Map<?, ?> status
                 && Models.maps(status, "conditions").stream()
                         .anyMatch(condition ->

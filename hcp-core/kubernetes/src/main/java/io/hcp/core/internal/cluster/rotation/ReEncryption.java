@@ -22,6 +22,11 @@ import java.util.stream.Collectors;
  */
 public record ReEncryption(TenantConnection api) {
 
+    /** How many objects were checked, and how many of them the API server stored again. */
+    public record Result(int objects, int rewritten) {}
+
+    private record Listed(String path, String resourceVersion) {}
+
     /** A resource name, and the path prefix of its API group and version. */
     private record Served(String prefix, String name) {
         String path(Map<?, ?> object) {
@@ -36,11 +41,12 @@ public record ReEncryption(TenantConnection api) {
      * Rewrites all objects of these resources.
      *
      * @param resources resource names as in an EncryptionConfiguration
-     * @return the number of objects
+     *
      * @throws HcpException with kind {@code BLOCKED} if the tenant rejects some objects, after all others are rewritten
      */
-    public int run(List<String> resources) {
+    public Result run(List<String> resources) {
         int count = 0;
+        int rewritten = 0;
         List<EncryptedResource> desired =
                 resources.stream().map(EncryptedResource::of).toList();
         List<String> custom = api.listMetadata(
@@ -54,13 +60,19 @@ public record ReEncryption(TenantConnection api) {
                 .collect(Collectors.toCollection(ArrayList::new));
         for (Served resource : served.values()) {
             // List all names before patching any object, because the list's continue token expires within minutes.
-            for (String path : api.listMetadata(resource.prefix() + "/" + resource.name(), resource::path)) {
-                StepActivity.show(count++ + " objects rewritten; now processing " + resource.name());
+            for (Listed listed : api.listMetadata(
+                    resource.prefix() + "/" + resource.name(),
+                    object -> new Listed(resource.path(object), resourceVersion(object)))) {
+                String path = listed.path();
+                StepActivity.show(count++ + " objects checked; now processing " + resource.name());
                 HttpAnswer answer = api.merge(path, Map.of());
                 // A 404 does not prove that the object is gone. Admission also returns 404 if the object's namespace is
                 // missing.
                 if (!answer.isSuccess() && api.get(path).isPresent()) {
                     refused.add(path + ": " + answer.problem());
+                } else if (answer.isSuccess()
+                        && !resourceVersion(Models.read(answer.text())).equals(listed.resourceVersion())) {
+                    rewritten++;
                 }
             }
         }
@@ -71,7 +83,11 @@ public record ReEncryption(TenantConnection api) {
                             .formatted(refused.size(), ShortList.ofClauses(refused, ShortList.FEW)),
                     "correct or delete these objects, or the webhook or policy that rejects them; then reconcile the tenant");
         }
-        return count;
+        return new Result(count, rewritten);
+    }
+
+    private static String resourceVersion(Map<?, ?> object) {
+        return Models.text(object, "metadata", "resourceVersion");
     }
 
     /**

@@ -1,17 +1,21 @@
 package io.hcp.core.internal.cluster.rotation;
 
+import io.hcp.api.error.HcpException;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.RotationStage;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.provisioning.KeyRolloutSteps;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
+import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
-import io.hcp.core.internal.cluster.step.ClusterStep.Downtime;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.codec.GoDuration;
+import io.hcp.pki.TenantPki;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,7 +26,12 @@ import java.util.TreeSet;
  * old and the new keys are valid. The reason text of each step describes the step's impact.
  */
 public record RotationPlanner(
-        IssuingClock clock, TenantResourceClient resource, ObjectCache cache, RotationSteps steps) {
+        IssuingClock clock,
+        TenantResourceClient resource,
+        ObjectCache cache,
+        CertificateStore certificates,
+        RotationSteps steps,
+        KeyRolloutSteps rollouts) {
     /**
      * The longest time that an operation waits until the old keys may be withdrawn. If more time remains, the
      * withdrawal is left to a later operation.
@@ -49,20 +58,39 @@ public record RotationPlanner(
                 new RotationSchedule(stored.resource().get().record(), last)
                         .ofPolicy()
                         .orElseThrow(),
-                now);
+                now,
+                stored.secrets());
         return new RequestedChanges(
                 plan -> {
                     plan.add(steps.begin(), "it is due according to spec.pki.rotation");
                     add(plan, state, now);
                 },
-                state.request().revoke(),
+                position(state, now),
                 Optional.empty());
     }
 
     public RequestedChanges of(RotationState state) {
         Instant now = clock.serverTime();
-        return new RequestedChanges(
-                plan -> add(plan, state, now), state.request().revoke(), Optional.empty());
+        return new RequestedChanges(plan -> add(plan, state, now), position(state, now), Optional.empty());
+    }
+
+    private RequestedChanges.Position position(RotationState state, Instant now) {
+        if (state.stage() == RotationStage.REQUESTED && !state.isPaused() && replacesExpiredCa(state, now)) {
+            return RequestedChanges.Position.ALONE;
+        }
+        return state.request().revoke() ? RequestedChanges.Position.BEFORE_MANIFESTS : RequestedChanges.Position.LAST;
+    }
+
+    private boolean replacesExpiredCa(RotationState state, Instant now) {
+        try {
+            TenantPki pki = certificates.authorities(cache.secrets());
+            return state.authorities().stream()
+                    .filter(pki.own()::contains)
+                    .anyMatch(authority -> !now.isBefore(
+                            pki.authority(authority).certificate().getNotAfter().toInstant()));
+        } catch (HcpException e) {
+            return false; // The plan reports damaged CAs as a blocker.
+        }
     }
     /** Returns when a rotation next needs a reconcile, based on the cached Secrets. */
     public Optional<Instant> due() {
@@ -90,17 +118,35 @@ public record RotationPlanner(
 
     private void add(ClusterPlanBuilder plan, RotationState state, Instant now) {
         if (continuesAfter(state, RotationStage.REQUESTED) && state.stage().isBefore(RotationStage.DISTRIBUTED)) {
+            plan.add(steps.distribute(), "of " + new TreeSet<>(state.request().keys()));
+            // The step gives a tenant of the first release newer templates, which restarts etcd too.
+            boolean hasFirstTemplates = plan.observed()
+                    .record()
+                    .filter(tenant -> tenant.renderRevision() <= Blueprint.FIRST_VERSIONS_REVISION)
+                    .isPresent();
+            rollouts.plan(plan, "new trust", state.replaces(RotatedKey.ETCD_AUTHORITY) || hasFirstTemplates);
+            boolean pauses = state.needsPublishedKeys(plan.spec());
             plan.add(
-                    steps.distribute().with(downtime(state)),
-                    "of " + new TreeSet<>(state.request().keys()) + "; " + replaced(state));
-            plan.add(steps.checkTrust(), "on every replica, and in the ConfigMaps that publish the CAs");
+                    steps.checkTrust(),
+                    "on every replica, and in the ConfigMaps that publish the CAs"
+                            + (pauses
+                                    ? ". The rotation then pauses: publish the new /openid/v1/jwks for the issuer "
+                                            + plan.spec()
+                                                    .kubernetes()
+                                                    .serviceAccountIssuer()
+                                                    .orElseThrow() + ", and resume it"
+                                    : ""));
+            if (pauses) {
+                return;
+            }
         }
         if (continuesAfter(state, RotationStage.DISTRIBUTED) && state.stage().isBefore(RotationStage.ISSUED)) {
             if (state.issuedAt().isEmpty()) {
                 plan.add(
                         steps.switchKeys(),
-                        (state.takenBack() ? "switches back to the previous keys; " : "")
-                                + "the replicas are replaced one at a time");
+                        state.takenBack() ? "the previous keys sign again" : "the new keys sign and encrypt");
+                rollouts.plan(plan, "new keys", false);
+                plan.add(steps.recordSwitch(), "the overlap begins");
             }
             if (state.hasUsers()) {
                 plan.add(steps.updateNodes(), nodes(state));
@@ -120,9 +166,13 @@ public record RotationPlanner(
             plan.add(steps.findUsers(), "no node or token Secret may still use the old keys");
         }
         if (state.replaces(RotatedKey.ENCRYPTION_KEYS)) {
+            plan.add(
+                    rollouts.readiness().awaitReplacement(false).qualified("before re-encryption"),
+                    "no replica may still encrypt with an old key");
             plan.add(steps.reEncrypt(), "every object of the encrypted resources is rewritten");
         }
-        plan.add(steps.withdraw().with(downtime(state)), replaced(state) + losses(state));
+        plan.add(steps.withdraw(), "of " + new TreeSet<>(state.request().keys()) + losses(state));
+        rollouts.plan(plan, "without old keys", state.replaces(RotatedKey.ETCD_AUTHORITY));
         plan.add(
                 steps.checkWithdrawal(),
                 state.replaces(RotatedKey.CLUSTER_AUTHORITY) && state.hasNodeJobs()
@@ -134,18 +184,9 @@ public record RotationPlanner(
         return state.request().pauseAt().filter(pause -> !stage.isBefore(pause)).isEmpty();
     }
 
-    private static Downtime downtime(RotationState state) {
-        return state.replaces(RotatedKey.ETCD_AUTHORITY) ? Downtime.ONE_ETCD_ROLL : Downtime.NONE;
-    }
-
-    private static String replaced(RotationState state) {
-        return (state.replaces(RotatedKey.ETCD_AUTHORITY) ? "the etcd members and " : "")
-                + "the replicas are replaced one at a time";
-    }
-
     private static String nodes(RotationState state) {
         return (state.hasNodeJobs()
-                        ? "a privileged Job on each node writes the CAs to kubelet.conf and restarts the kubelet; pods keep running"
+                        ? "a privileged Job on each node writes the CAs to kubelet.conf and restarts the kubelet; pods keep running, but kubelets before 1.35 report them as not ready for a moment, so these restart one at a time"
                         : "node Jobs are disabled: the rotation's status names the remaining nodes, with the command to run")
                 + (state.overlap().isZero()
                         ? ""

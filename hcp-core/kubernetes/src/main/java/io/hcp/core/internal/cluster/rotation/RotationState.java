@@ -6,13 +6,19 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.RotationStage;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.pki.Authority;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -32,7 +38,14 @@ public record RotationState(
         boolean takenBack,
         Optional<Instant> issuedAt,
         History history) {
+    /** Precedes what a rotation could not update, in the message of its condition. */
+    public static final String NOT_UPDATED = "; not updated: ";
+
     private static final Duration DEFAULT_OVERLAP = Duration.ofHours(24);
+    private static final Map<RotatedKey, Authority> AUTHORITIES = Map.of(
+            RotatedKey.CLUSTER_AUTHORITY, Authority.CLUSTER,
+            RotatedKey.ETCD_AUTHORITY, Authority.ETCD,
+            RotatedKey.FRONT_PROXY_AUTHORITY, Authority.FRONT_PROXY);
 
     /** The size limit for the lists {@code requests} and {@code leftOver} in {@link History}. */
     private static final int MOST = 20;
@@ -69,12 +82,16 @@ public record RotationState(
      * Returns the initial state of the rotation after {@code last}. The start times and the handled requests of earlier
      * rotations are carried over.
      */
-    public static RotationState following(Optional<RotationState> last, Rotation request, Instant now) {
+    public static RotationState following(
+            Optional<RotationState> last, Rotation request, Instant now, TenantSecrets secrets) {
         Map<RotatedKey, Instant> begunAt = new EnumMap<>(RotatedKey.class);
         last.ifPresent(state -> begunAt.putAll(state.history.begunAt));
         request.keys().forEach(key -> begunAt.put(key, now));
+        // Rotation N creates encryption key N + 1. A user may have gone back to older rotations, so skip the keys that
+        // exist.
+        int newestKey = EncryptionState.NONE.reading(secrets.encryptionKeys()).newestNumber();
         return new RotationState(
-                last.map(RotationState::number).orElse(0) + 1,
+                Math.max(last.map(RotationState::number).orElse(0) + 1, newestKey),
                 request,
                 RotationStage.REQUESTED,
                 false,
@@ -85,6 +102,29 @@ public record RotationState(
     /** Whether this rotation replaces the key. */
     public boolean replaces(RotatedKey key) {
         return request.keys().contains(key);
+    }
+
+    /** Returns the CAs that this rotation replaces. */
+    Set<Authority> authorities() {
+        Set<Authority> authorities = EnumSet.noneOf(Authority.class);
+        request.keys().stream()
+                .filter(AUTHORITIES::containsKey)
+                .map(AUTHORITIES::get)
+                .forEach(authorities::add);
+        return authorities;
+    }
+
+    /**
+     * Returns whether someone outside the tenant verifies its tokens with a published copy of its keys. That copy must
+     * have the new key before the key signs. A revocation does not wait for this.
+     */
+    boolean needsPublishedKeys(TenantControlPlane tenant) {
+        return replaces(RotatedKey.SERVICE_ACCOUNT_KEY)
+                && !request.revoke()
+                && tenant.kubernetes()
+                        .serviceAccountIssuer()
+                        .filter(url -> !url.startsWith("https://kubernetes.default.svc"))
+                        .isPresent();
     }
 
     /** Whether nodes, pods or users hold certificates or tokens that the old keys signed. */
@@ -136,6 +176,7 @@ public record RotationState(
                 history.begunAt,
                 history.requests,
                 Stream.concat(history.leftOver.stream(), things.stream())
+                        .distinct()
                         .limit(MOST)
                         .toList()));
     }
@@ -234,7 +275,7 @@ public record RotationState(
         String what = "rotation %d of %s%s"
                 .formatted(number, new TreeSet<>(request.keys()), takenBack ? ", rolled back," : "");
         if (isDone()) {
-            String left = history.leftOver.isEmpty() ? "" : "; not updated: " + String.join(", ", history.leftOver);
+            String left = history.leftOver.isEmpty() ? "" : NOT_UPDATED + String.join(", ", history.leftOver);
             return new Condition(
                     Condition.KEYS_ROTATED,
                     Condition.Status.TRUE,

@@ -9,19 +9,19 @@ import io.hcp.api.model.RotationStage;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.CertificateConfig;
 import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.cluster.credentials.SupersededTokens;
 import io.hcp.core.internal.cluster.encryption.EncryptionKeySteps;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.form.ShortList;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
-import io.hcp.core.internal.cluster.provisioning.Convergence;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.IssuingClock;
+import io.hcp.core.internal.cluster.state.KeyAnnotations;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
-import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.plan.Irreversible;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.time.Poller;
@@ -31,7 +31,6 @@ import io.hcp.pki.PkiPolicy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,18 +47,13 @@ public record RotationSteps(
         ApiServers apiServers,
         EncryptionKeySteps encryptionKeys,
         KmsCoverage kms,
-        Convergence convergence,
+        SupersededTokens tokens,
         RotationStore store,
         RotationNodes nodes) {
-    private static final Map<RotatedKey, Authority> AUTHORITIES = Map.of(
-            RotatedKey.CLUSTER_AUTHORITY,
-            Authority.CLUSTER,
-            RotatedKey.ETCD_AUTHORITY,
-            Authority.ETCD,
-            RotatedKey.FRONT_PROXY_AUTHORITY,
-            Authority.FRONT_PROXY);
-    private static final Duration WITH_ROLLOUT = Duration.ofMinutes(2);
-    private static final Duration CHECK_LIMIT = Duration.ofMinutes(5);
+    private static final Duration KEY_CHANGE = Duration.ofMillis(500);
+    private static final String UNCHANGED_KMS_KEY =
+            "the encrypted objects (the KMS plugin reports the key id that they already have)";
+
     private static final Duration CHECK_PAUSE = Duration.ofSeconds(3);
 
     /** Starts the rotation that the tenant's policy specifies. */
@@ -74,15 +68,15 @@ public record RotationSteps(
             return store.replace(
                             context.lease(),
                             last,
-                            RotationState.following(last, rotation, clock.serverTime()),
+                            RotationState.following(last, rotation, clock.serverTime(), cache.secrets()),
                             Map.of())
                     .condition()
                     .message();
         });
     }
-    /** Creates the new keys, and rolls out pods that trust both the old and the new keys. */
+    /** Creates the new keys, which are trusted but do not sign yet. */
     ClusterStep distribute() {
-        return ClusterStep.of("distribute new trust", WITH_ROLLOUT, context -> {
+        return ClusterStep.of("distribute new trust", KEY_CHANGE, context -> {
             RotationState state = store.expect(RotationStage.REQUESTED, RotationStage.DISTRIBUTING);
             if (state.stage() == RotationStage.REQUESTED) {
                 // The first release of this library cannot handle rotated keys. Raise the version of the tenant's pod
@@ -97,7 +91,7 @@ public record RotationSteps(
                         withNextGenerations(context, state).texts());
             }
             changeEncryption(context, state, keys -> keys.adding(encryption(context), state.number() + 1));
-            return convergence.run(context, context.spec());
+            return "the new keys are stored";
         });
     }
 
@@ -105,9 +99,9 @@ public record RotationSteps(
         Clock now = clock.require();
         PkiPolicy policy = CertificateConfig.policy(context.spec());
         KeyGenerations generations = generations();
-        for (Map.Entry<RotatedKey, Authority> entry : AUTHORITIES.entrySet()) {
-            if (state.replaces(entry.getKey()) && generations.pki().own().contains(entry.getValue())) {
-                generations = generations.addAuthority(entry.getValue(), policy, now);
+        for (Authority authority : state.authorities()) {
+            if (generations.pki().own().contains(authority)) {
+                generations = generations.addAuthority(authority, policy, now).withoutExpiredSigner(authority, now);
             }
         }
         return state.replaces(RotatedKey.SERVICE_ACCOUNT_KEY)
@@ -118,14 +112,19 @@ public record RotationSteps(
     ClusterStep checkTrust() {
         return ClusterStep.of("check trust", Duration.ofSeconds(20), context -> {
             RotationState state = store.expect(RotationStage.DISTRIBUTING);
-            String checked = awaitTrust(state);
-            store.advance(context.lease(), state, stored -> stored.in(RotationStage.DISTRIBUTED));
+            String checked = new TrustWait(clock, apiServers).await(state);
+            store.advance(
+                    context.lease(),
+                    state,
+                    stored -> stored.needsPublishedKeys(context.spec())
+                            ? stored.in(RotationStage.DISTRIBUTED).paused()
+                            : stored.in(RotationStage.DISTRIBUTED));
             return checked + " trust the old and the new keys";
         });
     }
     /** Starts signing and encrypting with the new keys, or with the old keys if the rotation is being rolled back. */
     ClusterStep switchKeys() {
-        return ClusterStep.of("issue with new keys", WITH_ROLLOUT, context -> {
+        return ClusterStep.of("issue with new keys", KEY_CHANGE, context -> {
             RotationState before = store.expect(RotationStage.DISTRIBUTED, RotationStage.ISSUING);
             KeyGenerations.Change change =
                     before.takenBack() ? KeyGenerations.Change.PROMOTE_OLDEST : KeyGenerations.Change.PROMOTE_NEWEST;
@@ -135,13 +134,20 @@ public record RotationSteps(
                     before.in(RotationStage.ISSUING),
                     generations().change(change).texts());
             changeEncryption(context, state, keys -> keys.preferring(state.number() + 1, !state.takenBack()));
-            String replicas = convergence.run(context, context.spec());
+            return "the pods get the keys with their next rollout";
+        });
+    }
+
+    /** Records that every replica signs with the keys that will stay. */
+    ClusterStep recordSwitch() {
+        return ClusterStep.of("record key switch", Duration.ofMillis(100), context -> {
+            RotationState state = store.expect(RotationStage.ISSUING);
             store.advance(
                     context.lease(),
                     state,
                     stored -> stored.issued(clock.serverTime())
                             .in(state.hasUsers() ? RotationStage.ISSUING : RotationStage.ISSUED));
-            return replicas;
+            return "every replica signs with the same keys";
         });
     }
 
@@ -195,13 +201,15 @@ public record RotationSteps(
     ClusterStep reEncrypt() {
         return ClusterStep.of("re-encrypt objects", Duration.ofSeconds(10), context -> {
             RotationState state = store.expect(RotationStage.ISSUED, RotationStage.WITHDRAWING);
-            String replicas = convergence.run(context, context.spec());
             TenantConnection api = apiServers.connect();
             try {
-                int count =
+                ReEncryption.Result result =
                         new ReEncryption(api).run(context.record().encryption().resources());
                 kms.recordReEncryption(context.lease());
-                return count + " objects, rewritten by " + replicas;
+                if (result.objects() > 0 && result.rewritten() == 0 && KeyAnnotations.writesWithKms(context.spec())) {
+                    store.advance(context.lease(), state, stored -> stored.leaving(List.of(UNCHANGED_KMS_KEY)));
+                }
+                return result.rewritten() + " of " + result.objects() + " objects had to be rewritten";
             } catch (HcpException e) {
                 if (e.kind() != ErrorKind.BLOCKED) {
                     throw e;
@@ -215,9 +223,9 @@ public record RotationSteps(
             }
         });
     }
-    /** Rolls out pods without the old keys. */
+    /** Removes the old keys from those that the pods get. */
     ClusterStep withdraw() {
-        return ClusterStep.of("withdraw old keys", WITH_ROLLOUT, context -> {
+        return ClusterStep.of("withdraw old keys", KEY_CHANGE, context -> {
                     RotationState before = store.expect(RotationStage.ISSUED, RotationStage.WITHDRAWING);
                     RotationState state = store.replace(
                             context.lease(),
@@ -225,60 +233,34 @@ public record RotationSteps(
                             before.in(RotationStage.WITHDRAWING),
                             generations()
                                     .change(KeyGenerations.Change.WITHDRAW_OTHERS)
+                                    .withoutOldGenerations()
                                     .texts());
                     changeEncryption(context, state, keys -> keys.rewritten(encryption(context)));
                     kms.update(context.lease()); // The tenant may have stopped using KMS.
-                    return convergence.run(context, context.spec());
+                    return "the pods lose the old keys with their next rollout";
                 })
                 .losing(Irreversible.WITHDRAWAL);
     }
-    /** Checks that every replica rejects the withdrawn keys, and removes the old CA from the nodes. */
+    /** Checks that every replica rejects the withdrawn keys, ends the old join tokens, and removes the old CA from the nodes. */
     ClusterStep checkWithdrawal() {
         return ClusterStep.of("check withdrawal", Duration.ofSeconds(30), context -> {
             RotationState state = store.expect(RotationStage.WITHDRAWING);
-            String checked = awaitTrust(state);
+            String checked = new TrustWait(clock, apiServers).await(state);
+            if (state.hasUsers() && state.issuedAt().isPresent()) {
+                tokens.delete();
+            }
             List<String> left = nodes.withdraw(state, clock.serverTime());
             store.advance(
                     context.lease(),
                     state,
-                    stored -> stored.leaving(
-                                    left.stream().map(node -> "node " + node).toList())
+                    stored -> stored.leaving(RemainingCredentials.after(stored, context.record()))
+                            .leaving(left.stream().map(node -> "node " + node).toList())
                             .in(RotationStage.DONE));
             return checked + " reject the withdrawn keys"
                     + (left.isEmpty() ? "" : "; nodes not updated: " + ShortList.ofNames(left, ShortList.FEW));
         });
     }
 
-    private record Trust(int replicas, List<String> problems) {}
-
-    private String awaitTrust(RotationState state) {
-        Trust trust = Poller.every(clock.time(), CHECK_PAUSE)
-                .atMost(CHECK_LIMIT)
-                .until(() -> trust(state), checked -> checked.problems().isEmpty());
-        if (!trust.problems().isEmpty()) {
-            throw new HcpException(
-                    ErrorKind.COMPONENT_FAILED,
-                    ShortList.ofClauses(trust.problems(), ShortList.FEW),
-                    "delete these pods, or check why kube-controller-manager does not update these ConfigMaps; then reconcile the tenant");
-        }
-        return trust.replicas() + " replicas";
-    }
-    /**
-     * Checks that the ConfigMaps with CA bundles, and then the replicas, trust exactly the expected keys. The
-     * ConfigMaps change only after a new kube-controller-manager has become the leader. When keys are revoked, the
-     * ConfigMaps are not checked, so that no user of the tenant can delay the revocation.
-     */
-    private Trust trust(RotationState state) {
-        TrustCheck check = new TrustCheck(apiServers.cluster().pods(), apiServers.authorities(), clock.serverTime());
-        List<String> problems =
-                new ArrayList<>(state.request().revoke() ? List.of() : check.objects(apiServers.readyPod()));
-        List<PodView> pods = apiServers.list();
-        if (problems.isEmpty()) {
-            pods.forEach(pod -> problems.addAll(check.replica(pod.name())));
-        }
-        problems.stream().findFirst().ifPresent(StepActivity::show);
-        return new Trust(pods.size(), problems);
-    }
     /**
      * Changes the encryption keys if the rotation includes them. The Secrets of withdrawn keys are kept, because older
      * backups cannot be decrypted without them.

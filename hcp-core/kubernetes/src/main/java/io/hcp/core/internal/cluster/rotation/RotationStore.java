@@ -19,6 +19,7 @@ import io.hcp.core.internal.gateway.Lease;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -41,10 +42,11 @@ public record RotationStore(
     /**
      * Writes the rotation state and the key generations to their Secret. Throws with kind {@code CONFLICT} if the
      * Secret has changed since {@code from} was read.
+     *
+     * @param generations replaces all stored generations; if empty, these are kept
      */
     void write(Lease lease, TenantSecrets from, RotationState state, Map<String, String> generations) {
-        Map<String, String> texts = from.generations();
-        texts.putAll(generations);
+        Map<String, String> texts = new TreeMap<>(generations.isEmpty() ? from.generations() : generations);
         texts.put(TenantSecrets.ROTATION, RotationText.write(state));
         ClusterObject rendered =
                 Models.tree(new SecretObjects(new ObjectMetadata(names, Optional.empty())).generations(texts));

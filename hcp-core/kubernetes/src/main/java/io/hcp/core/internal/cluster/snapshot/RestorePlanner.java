@@ -3,7 +3,6 @@ package io.hcp.core.internal.cluster.snapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
-import io.hcp.api.model.RotationStage;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
@@ -18,8 +17,9 @@ import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningBlockers;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningPlanner;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
-import io.hcp.core.internal.cluster.render.TenantNames;
-import io.hcp.core.internal.cluster.rotation.RotationText;
+import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.record.KeyProgress;
+import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
@@ -33,7 +33,6 @@ import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.step.StepPlan;
-import io.hcp.pki.Authority;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -53,10 +52,8 @@ public record RestorePlanner(
         StoredTenant stored = reader.read();
         stored.resource().ifPresent(tenant -> OpenAdoption.requireNone(tenant, stored.secrets()));
         Restoration restoration = Restoration.of(snapshot);
-        TenantControlPlane spec = resolver.resolve(
-                specToRestore(restoration, stored),
-                stored,
-                Optional.of(restoration.head().tenant()));
+        TenantControlPlane spec =
+                resolver.resolve(specToRestore(restoration, stored), stored, Optional.of(restoration));
         provisioner.references().requireToRestore(spec);
         StorePart.requireFits(stores, spec, restoration, stored.resource().isEmpty(), clock.serverTime());
         StoredTenant running = stored.resource().isEmpty() ? stored : reader.withWorkloadsOfPods(stored);
@@ -76,9 +73,11 @@ public record RestorePlanner(
     private void addSteps(ClusterPlanBuilder plan, Restoration restoration, ProvisioningPlanner provisioning) {
         ObservedClusterTenant observed = plan.observed();
         boolean hasOwnEtcd = plan.spec().dataStore().name().isEmpty();
-        plan.add(RestoreSteps.verify(restoration), "a damaged snapshot must not overwrite any data");
+        plan.add(steps.verify(restoration), "a damaged snapshot must not overwrite any data");
         plan.add(steps.mark(restoration), "no API server may start until all data is restored");
-        if (!observed.hasAuthorities()) {
+        boolean lacksRotatedKeys = reader.cache().secrets().generations().isEmpty()
+                && !new KeyFiles(restoration.head().secrets()).generations().isEmpty();
+        if (!observed.hasAuthorities() || lacksRotatedKeys) {
             plan.add(steps.importKeys(restoration), "the tenant's clients and nodes trust the CAs in the snapshot");
         }
         if (observed.hasAny(Kind.DEPLOYMENT)) {
@@ -138,7 +137,13 @@ public record RestorePlanner(
                 .map(id -> new Obstacle(
                         ErrorKind.BLOCKED,
                         "the data of the deleted tenant \"" + spec.name() + "\" still exists",
-                        "apply it with tenantId " + id + " to bring it back, then restore"));
+                        "apply it with tenantId %s and version %s to bring it back, then restore"
+                                .formatted(
+                                        id,
+                                        observed.record()
+                                                .map(TenantRecord::servedSpec)
+                                                .orElse(spec)
+                                                .kubernetesVersion())));
     }
     /**
      * Returns the spec of the restored tenant. A tenant that is restored under another name gets a new address, because
@@ -185,18 +190,24 @@ public record RestorePlanner(
      * Throws if the Secret with the rotated keys is lost and the snapshot was taken before the last rotation. Restoring
      * the keys from such a snapshot would put withdrawn keys back into use.
      */
-    private static void requireGenerations(TenantSecrets secrets, SnapshotHead head) {
-        int inSnapshot = RotationText.of(new KeyFiles(head.secrets()))
-                .map(state -> state.stage() == RotationStage.REQUESTED ? state.number() - 1 : state.number())
-                .orElse(0);
-        TenantNames names = secrets.names();
-        if (!secrets.secrets().containsKey(names.generations()) && secrets.lastRotation() > inSnapshot) {
+    private void requireGenerations(TenantSecrets secrets, SnapshotHead head) {
+        Optional<DataRecord> record = provisioner.data().records().newest();
+        if (!secrets.generations().isEmpty()) {
+            DataRecords.requireKeys(record, secrets);
+            return;
+        }
+        KeyProgress inSnapshot = KeyProgress.of(
+                Optional.ofNullable(new KeyFiles(head.secrets()).generations().get(TenantSecrets.ROTATION)));
+        // Without a record, it is known only that the last rotation has begun.
+        KeyProgress needed = record.map(known -> DataRecords.neededKeys(known, secrets))
+                .orElse(new KeyProgress(secrets.lastRotation(), secrets.isRotated() ? 1 : 0));
+        if (inSnapshot.isBefore(needed)) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
-                    "Secret %s is missing, and snapshot %s was taken before rotation %d"
-                            .formatted(names.generations(), head.id(), secrets.lastRotation()),
-                    "restore the Secret from a backup, or use a later snapshot. To continue with this snapshot's keys, which locks out nodes and makes revoked credentials valid again: kubectl annotate secret %s %s-"
-                            .formatted(names.authority(Authority.CLUSTER), TenantSecrets.ROTATED));
+                    "Secret %s is missing, and snapshot %s was taken before rotation %d changed the keys"
+                            .formatted(secrets.names().generations(), head.id(), needed.rotation()),
+                    "restore the Secret from a backup, or use a later snapshot. "
+                            + DataRecords.howToAccept(secrets.names()));
         }
     }
 }

@@ -1,24 +1,30 @@
 package io.hcp.core.internal.cluster.snapshot;
 
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.certificates.AuthoritySteps;
+import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.encryption.EncryptionKeySteps;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.pki.KeyFiles;
 import io.hcp.core.internal.cluster.provisioning.SpecSteps;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
+import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.rules.EncryptionRules;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -27,15 +33,23 @@ public record RestoreSteps(
         IssuingClock clock,
         TenantResourceClient resource,
         ObjectCache cache,
+        ClusterJournal journal,
         SpecSteps spec,
         AuthoritySteps authorities,
         EncryptionKeySteps encryptionKeys,
         KmsCoverage kms,
         EtcdConnections connections,
+        DataCheck data,
         EtcdRestoreSteps etcd) {
     /** Reads the whole snapshot once, before anything is replaced. */
-    static ClusterStep verify(Restoration restoration) {
-        return ClusterStep.of(StepTitles.VERIFY, Duration.ofSeconds(1), context -> restoration.verify());
+    ClusterStep verify(Restoration restoration) {
+        return ClusterStep.of(StepTitles.VERIFY, Duration.ofSeconds(1), context -> {
+            String summary = restoration.verify();
+            DataCheck.requireSecrets(restoration.unlistedKeys(), cache.secrets(), "the snapshot for");
+            EncryptionRules.requirePlugin(
+                    context.plannedSpec(), EncryptionState.NONE.reading(restoration.unlistedKeys()));
+            return summary;
+        });
     }
     /**
      * Stores the tenant's spec together with a marker that a restore is in progress. Both are in one write, so a new
@@ -51,11 +65,52 @@ public record RestoreSteps(
                         restoration.head().tenant().encryption().storedKeys(),
                         new KeyFiles(restoration.head().secrets()));
             }
+            EncryptionState needed = restoration.head().tenant().encryption().reading(restoration.unlistedKeys());
+            data.records()
+                    .change(
+                            lease,
+                            record -> record.withEncryption(record.encryption().reading(needed)));
+            if (restoration.source().rollsBack()) {
+                resource.edit(
+                        lease,
+                        object -> UpgradeState.of(object)
+                                .map(upgrade -> upgrade.ended().on(object))
+                                .orElse(object));
+            }
+            if (goesBack(context)) {
+                lowerVersion(context, restoration);
+            }
             storeRecord(context, restoration);
             connections.stores().tenants().enter(lease, context.plannedSpec());
             spec.removeRetentionNote(lease);
             return "restoring " + restoration.head().id();
         });
+    }
+
+    private static boolean goesBack(StepContext context) {
+        KubernetesVersion version = context.plannedSpec().kubernetesVersion();
+        return context.plan()
+                .from()
+                .filter(from -> from.spec().kubernetesVersion().compareTo(version) > 0)
+                .isPresent();
+    }
+
+    /**
+     * Prepares the return to the snapshot's Kubernetes version. The restore is marked first, so that this version never
+     * starts on the newer data. The CRD accepts a lower version only once the status reports it as served.
+     */
+    private void lowerVersion(StepContext context, Restoration restoration) {
+        TenantControlPlane former = context.plannedSpec();
+        if (resource.present().isPresent()) {
+            resource.editRecord(
+                    context.lease(),
+                    tenant -> tenant.withSpec(former)
+                            .asServed()
+                            .withSpec(tenant.spec())
+                            .asRestoring(restoration.head().id()));
+            data.records().change(context.lease(), record -> record.withVersion(former.kubernetesVersion()));
+            journal.writeNow();
+        }
     }
 
     private void storeRecord(StepContext context, Restoration restoration) {
@@ -87,8 +142,9 @@ public record RestoreSteps(
      */
     private static TenantRecord restoring(Restoration restoration, TenantRecord next, boolean isNew) {
         TenantRecord begun = restoration.begun(next, isNew);
-        return begun.withEncryption(
-                begun.encryption().reading(restoration.head().tenant().encryption()));
+        return begun.withEncryption(begun.encryption()
+                .reading(restoration.head().tenant().encryption())
+                .reading(restoration.unlistedKeys()));
     }
     /** Creates the CA and key Secrets from the snapshot. */
     ClusterStep importKeys(Restoration restoration) {
@@ -108,11 +164,11 @@ public record RestoreSteps(
     /** Replaces the tenant's data with that of the snapshot. */
     ClusterStep restore(Restoration restoration) {
         return ClusterStep.of(StepTitles.RESTORE, Duration.ofSeconds(5), context -> {
-            String evidence = connections
-                    .holding(context.lease())
-                    .withKeys(
-                            context.spec(),
-                            keys -> restoration.source().read(snapshot -> keys.replace(snapshot, clock.serverTime())));
+            String evidence = connections.holding(context.lease()).withKeys(context.spec(), keys -> {
+                String replaced = restoration.source().read(snapshot -> keys.replace(snapshot, clock.serverTime()));
+                data.afterRestore(context.lease(), keys);
+                return replaced;
+            });
             resource.edit(
                     context.lease(),
                     object -> new TenantResource(object)

@@ -7,6 +7,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.blueprint.Ports;
+import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.deletion.LastSnapshot;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
@@ -14,6 +15,7 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.LastSpec;
@@ -42,11 +44,14 @@ public record Snapshots(
         CertificateStore certificates,
         ClusterDataStores stores,
         EtcdConnections connections,
+        DataCheck data,
         SpecResolver resolver) {
     public TenantSnapshot take(OutputStream target, String recipient) throws IOException {
-        TenantRecord before = requireWhole();
-        return connections.withKeys(
-                before.spec(), keys -> keys.write(revision -> head(revision, before), recipient, target));
+        TenantRecord stored = requireWhole();
+        return connections.withKeys(stored.spec(), keys -> {
+            TenantRecord before = stored.withEncryption(data.keysForSnapshot(keys, stored.encryption()));
+            return keys.write(revision -> head(revision, before), recipient, target);
+        });
     }
 
     /**
@@ -114,14 +119,26 @@ public record Snapshots(
     }
 
     private TenantRecord requireWhole(UnaryOperator<TenantRecord> view) {
-        TenantResource tenantResource = withAppliedSpec(resource.require());
-        TenantRecord tenant = view.apply(tenantResource.record());
+        TenantResource read = resource.require();
+        cache.readSecrets(); // Their data record may correct the custom resource.
+        TenantResource tenantResource = withAppliedSpec(resource.known().orElse(read));
+        TenantRecord tenant = view.apply(withCommittedVersion(tenantResource));
         if (tenant.deleting()
                 && tenant.leavesSnapshot()
                 && LastSnapshot.existing(tenantResource).isEmpty()) {
             return tenant.asKept(); // None of the tenant's data has been deleted yet.
         }
         return SnapshotHead.requireWhole(hasServedFromOwnEtcd(tenant) ? tenant.asBootstrapped() : tenant);
+    }
+
+    /** Returns the tenant's state with the version that an unfinished upgrade would roll back to. */
+    private static TenantRecord withCommittedVersion(TenantResource resource) {
+        TenantRecord tenant = resource.record();
+        return UpgradeState.of(resource.object())
+                .filter(UpgradeState::isInProgress)
+                .map(upgrade -> tenant.withSpec(tenant.spec().withKubernetesVersion(upgrade.reached()))
+                        .asServed())
+                .orElse(tenant);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.pki.PodCertificates;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.pki.PkiContent;
@@ -56,9 +57,10 @@ public final class CertificateStore {
                 .filter(TenantSecrets::hasAuthorities)
                 .map(this::authorities);
     }
-    /** Parses the CAs. Throws with kind {@code PKI_DAMAGED} if one is missing or damaged. */
+    /** Parses the CAs. Throws with kind {@code PKI_DAMAGED} if one is missing, damaged or outdated. */
     @CanIgnoreReturnValue
     public TenantPki authorities(TenantSecrets secrets) {
+        DataRecords.requireKeys(secrets.clusterAuthority().flatMap(DataRecord::on), secrets);
         return created.get()
                 .filter(known -> known.secretData().equals(secrets.authorities()))
                 .map(Created::authorities)

@@ -78,6 +78,7 @@ public final class ObjectCache {
             secretsDropped = true;
             secrets.clear();
             live.clear();
+            resource.forgetDataRecord();
             replicas = List.of();
             values.forEach(value -> value.set(Optional.empty()));
             onDropped.run();
@@ -94,7 +95,9 @@ public final class ObjectCache {
             keyVersion = before;
             secrets.clear();
             listed.forEach(secret -> secrets.put(secret.name(), secret));
-            return new TenantSecrets(names, secrets);
+            TenantSecrets all = new TenantSecrets(names, secrets);
+            resource.setSecrets(all);
+            return all;
         }
     }
 
@@ -145,6 +148,9 @@ public final class ObjectCache {
         live.put(object.id(), object);
         if (object.kind().equals(Kind.SECRET)) {
             secrets.put(object.name(), object);
+            if (!secretsDropped) {
+                resource.setSecrets(new TenantSecrets(names, secrets));
+            }
         }
     }
     /** Replaces the cached objects with a complete listing. */

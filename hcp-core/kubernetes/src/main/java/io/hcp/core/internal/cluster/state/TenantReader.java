@@ -101,7 +101,9 @@ public record TenantReader(
         kinds.stream()
                 .flatMap(kind -> objects.list(kind, names.labels()).stream())
                 .forEach(object -> live.put(object.id(), object));
-        StoredTenant stored = new StoredTenant(tenant, secrets, claims, live);
+        // The data record among the Secrets may have corrected the custom resource.
+        StoredTenant stored =
+                new StoredTenant(tenant.map(first -> resource.known().orElse(first)), secrets, claims, live);
         boolean proven = stored.etcd()
                 .filter(etcd -> tenant.isPresent() && provesClaims(tenant.get(), etcd))
                 .isPresent();

@@ -8,7 +8,9 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.ReconciledSpec;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
@@ -17,7 +19,9 @@ import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +44,7 @@ public final class TenantResourceClient {
     private volatile Optional<CompletedObject> completed = Optional.empty();
     private volatile Claims claims = new Claims(Optional.empty(), List.of());
     private volatile Optional<RefusedSpec> substitute = Optional.empty();
+    private final AtomicReference<KnownDataRecord> dataRecord = new AtomicReference<>(KnownDataRecord.NONE);
 
     public TenantResourceClient(String tenant, UnderCluster cluster, Time time) {
         this.tenant = tenant;
@@ -113,8 +118,10 @@ public final class TenantResourceClient {
      */
     public synchronized boolean useLastAcceptedSpec(Finding refusal) {
         Optional<ClusterObject> written = read().map(TenantResource::object).filter(object -> !object.isDeleting());
-        substitute = written.flatMap(
-                object -> LastSpec.of(object).map(spec -> new RefusedSpec(object.generation(), spec, refusal)));
+        substitute = written.flatMap(object -> LastSpec.of(object)
+                .map(spec ->
+                        copies().withNeededVersion(object.with(spec, "spec")).object("spec"))
+                .map(spec -> new RefusedSpec(object.generation(), spec, refusal)));
         return substitute.isPresent();
     }
 
@@ -135,6 +142,39 @@ public final class TenantResourceClient {
                 .filter(other -> other.isFor(object))
                 .map(other -> object.with(other.spec(), "spec"))
                 .orElseGet(() -> completed(object));
+    }
+
+    private KnownDataRecord copies() {
+        return Objects.requireNonNull(dataRecord.get());
+    }
+
+    /** Returns the newest known copy of the tenant's data record. All reads are corrected by it. Sends no request. */
+    public Optional<DataRecord> dataRecord() {
+        return seen.map(this::withEffectiveSpec).flatMap(copies()::newest);
+    }
+
+    void setSecrets(TenantSecrets secrets) {
+        dataRecord.updateAndGet(known -> known.with(secrets));
+    }
+
+    void forgetDataRecord() {
+        dataRecord.set(KnownDataRecord.NONE);
+    }
+
+    /** Remembers the record that a check of the datastore has found. */
+    public void setDatastoreRecord(Optional<DataRecord> found) {
+        dataRecord.updateAndGet(known -> known.withDatastore(found));
+    }
+
+    /** Stores the corrected state, which earlier library versions and backups then see too. */
+    synchronized void storeCorrectedState(Lease lease) {
+        if (checked
+                && seen.map(this::withEffectiveSpec)
+                        .filter(object -> !copies().correct(object).equals(object))
+                        .isPresent()) {
+            LOG.warn("the stored state of tenant {} was outdated, and is corrected from its data record", tenant);
+            write(UnaryOperator.identity(), changed -> cluster.objects().replace(lease, changed), true);
+        }
     }
 
     /**
@@ -199,7 +239,9 @@ public final class TenantResourceClient {
 
     /** Returns the cached object; empty if it does not exist or the cache is invalid. */
     public synchronized Optional<TenantResource> known() {
-        return checked ? seen.map(this::withEffectiveSpec).map(TenantResource::new) : Optional.empty();
+        return checked
+                ? seen.map(this::withEffectiveSpec).map(copies()::correct).map(TenantResource::new)
+                : Optional.empty();
     }
 
     /**
@@ -276,7 +318,7 @@ public final class TenantResourceClient {
 
     /** Changes anything except the status. Sends no update if the change has no effect. */
     public synchronized void edit(Lease lease, UnaryOperator<ClusterObject> change) {
-        write(change, changed -> cluster.objects().replace(lease, changed));
+        write(change, changed -> cluster.objects().replace(lease, changed), false);
     }
 
     /** Changes the tenant's spec, and the annotation that stores the tenant's state. */
@@ -286,11 +328,17 @@ public final class TenantResourceClient {
 
     /** Changes the status. Sends no update if the change has no effect. Only {@code StatusWriter} calls this. */
     public synchronized void editStatus(Lease lease, UnaryOperator<ClusterObject> change) {
-        write(change, changed -> storeStatus(lease, changed));
+        write(change, changed -> storeStatus(lease, changed), false);
     }
 
     private ClusterObject storeStatus(Lease lease, ClusterObject changed) {
-        ClusterObject stored = cluster.objects().replaceStatus(lease, changed);
+        Optional<String> record =
+                dataRecord().filter(known -> known.counter() > 0).map(DataRecord::text);
+        ClusterObject stored = cluster.objects()
+                .replaceStatus(
+                        lease,
+                        record.map(text -> changed.with(text, "status", DataRecord.STATUS_FIELD))
+                                .orElse(changed));
         if (!pruned
                 && !(new TenantResource(stored).volumes().equals(new TenantResource(changed).volumes())
                         && ReconciledSpec.of(stored).equals(ReconciledSpec.of(changed)))) {
@@ -300,12 +348,13 @@ public final class TenantResourceClient {
         return stored;
     }
 
-    private void write(UnaryOperator<ClusterObject> change, UnaryOperator<ClusterObject> store) {
+    private void write(
+            UnaryOperator<ClusterObject> change, UnaryOperator<ClusterObject> store, boolean evenIfUnchanged) {
         ConflictRetry.run(() -> {
             ClusterObject before =
                     known().or(this::read).orElseThrow(this::missing).object();
             ClusterObject changed = change.apply(before);
-            if (changed.equals(before)) {
+            if (changed.equals(before) && !evenIfUnchanged) {
                 return false;
             }
             try {

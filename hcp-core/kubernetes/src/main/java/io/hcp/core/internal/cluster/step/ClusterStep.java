@@ -56,6 +56,11 @@ public record ClusterStep(
         return new ClusterStep(id, typicalDuration, loss, downtime, action);
     }
 
+    /** Returns a copy with a longer id, for a step that occurs several times in one plan. */
+    public ClusterStep qualified(String occasion) {
+        return new ClusterStep(id + " (" + occasion + ")", typicalDuration, irreversible, downtime, action);
+    }
+
     public ClusterStep with(Downtime expected) {
         return new ClusterStep(id, typicalDuration, irreversible, expected, action);
     }

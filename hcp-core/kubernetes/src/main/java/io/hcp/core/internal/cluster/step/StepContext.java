@@ -36,12 +36,15 @@ public final class StepContext {
         private final TenantRenderer renderer;
         private final ServerSideApply applier;
         private final ClusterJournal journal;
+        private final WriteGuard guard;
 
         public Factory(
                 TenantResourceClient resource,
                 TenantRenderer renderer,
                 ServerSideApply applier,
-                ClusterJournal journal) {
+                ClusterJournal journal,
+                WriteGuard guard) {
+            this.guard = guard;
             this.resource = resource;
             this.renderer = renderer;
             this.applier = applier;
@@ -128,6 +131,7 @@ public final class StepContext {
 
     @CanIgnoreReturnValue
     public ClusterObject apply(ClusterObject fields) {
+        tenant.guard.beforeWrite(this, fields);
         return tenant.applier.apply(lease, fields);
     }
 

@@ -7,6 +7,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.provisioning.Convergence;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rollout.ImageTrial;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;

@@ -28,7 +28,7 @@ class ReEncryptionTest {
             return new HttpAnswer(200, ANSWERS.getOrDefault(URI.create(path).getPath(), "{}"));
         };
 
-        assertThat(new ReEncryption(api).run(List.of("*.*"))).isOne();
+        assertThat(new ReEncryption(api).run(List.of("*.*")).objects()).isOne();
         assertThat(written).containsExactly(GROUP + "/apiservices/v1.");
     }
 }

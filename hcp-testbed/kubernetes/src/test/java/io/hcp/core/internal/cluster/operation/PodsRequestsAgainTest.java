@@ -110,4 +110,29 @@ class PodsRequestsAgainTest extends RequestedPods {
         assertThat(status("TenantSnapshot acme-nightly-20200102t000000z", "phase"))
                 .isEqualTo("Done");
     }
+
+    @Test
+    void restore_tenantAndOperationAreSyncedAgainAfterRetain_doesNotRunAgain() {
+        ClusterObject tenant = description("acme")
+                .with("t234bcdfghjkmnpq", "spec", "tenantId")
+                .with("Retain", "spec", "lifecycle", "deletionPolicy");
+        begin(tenant);
+        askForSnapshot("monday");
+        pass(Duration.ofSeconds(10));
+        askForRestore("back", "monday");
+        pass(Duration.ofMinutes(1));
+        assertThat(status("TenantOperation back", "phase")).isEqualTo("Done");
+        put("two");
+
+        world.destroy("TenantOperation back");
+        world.destroy(tenant.id());
+        pass(Duration.ofMinutes(1));
+        assertThat(object(tenant.id())).isEmpty();
+        world.applyAsOther(tenant);
+        askForRestore("back", "monday");
+        pass(Duration.ofMinutes(2));
+
+        assertThat(status("TenantOperation back", "message")).contains("was already restored");
+        assertThat(stored()).containsExactly("one", "two");
+    }
 }

@@ -46,12 +46,28 @@ class PodsRotationTest {
                 .extracting(PlanStep::id)
                 .containsExactly(
                         "distribute new trust",
+                        "issue certificates (new trust)",
+                        "roll datastore (new trust)",
+                        "roll control plane (new trust)",
+                        "await rollout (new trust)",
+                        "publish endpoint (new trust)",
                         "check trust",
                         "issue with new keys",
+                        "issue certificates (new keys)",
+                        "roll control plane (new keys)",
+                        "await rollout (new keys)",
+                        "publish endpoint (new keys)",
+                        "record key switch",
                         "update nodes",
                         "find users of old keys",
+                        "await rollout (before re-encryption)",
                         "re-encrypt objects",
                         "withdraw old keys",
+                        "issue certificates (without old keys)",
+                        "roll datastore (without old keys)",
+                        "roll control plane (without old keys)",
+                        "await rollout (without old keys)",
+                        "publish endpoint (without old keys)",
                         "check withdrawal"));
         assertThat(pods.world.objects()).doesNotContainKey("Secret acme.generations");
 
@@ -152,7 +168,9 @@ class PodsRotationTest {
         pods.on(hcp -> assertThat(
                         hcp.rotations().plan("acme", Rotation.revoking()).toString())
                 .containsIgnoringWhitespaces(
-                        "rolls control plane", "kubeconfigs with a certificate from the old CA", "locked out"));
+                        "rolls datastore, control plane",
+                        "kubeconfigs with a certificate from the old CA",
+                        "locked out"));
 
         pods.rotate(Rotation.revoking());
 

@@ -1,4 +1,4 @@
-package io.hcp.core.internal.cluster.upgrade;
+package io.hcp.core.internal.cluster.record;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.KubernetesVersion;

@@ -1,0 +1,33 @@
+package io.hcp.core.internal.cluster.provisioning;
+
+import io.hcp.core.internal.cluster.certificates.CertificateSteps;
+import io.hcp.core.internal.cluster.etcd.EtcdSteps;
+import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
+
+/**
+ * Adds the steps that bring changed keys to the pods. A rotation plans them after each of its stages. Each step applies
+ * the tenant's state as it is when the step runs, and does nothing if the pods already match.
+ */
+public record KeyRolloutSteps(
+        CertificateSteps certificates,
+        EtcdSteps etcd,
+        ControlPlaneSteps controlPlane,
+        ReadinessSteps readiness,
+        BootstrapSteps bootstrap) {
+    /**
+     * Adds one rollout.
+     *
+     * @param keys describes the keys that the pods get; it makes the ids of the steps unique within the plan
+     * @param rollsEtcd whether the members of a dedicated etcd restart too
+     */
+    public void plan(ClusterPlanBuilder plan, String keys, boolean rollsEtcd) {
+        boolean withEtcd = rollsEtcd && plan.spec().dataStore().name().isEmpty();
+        plan.add(certificates.issue().qualified(keys), "and the files that the pods mount");
+        if (withEtcd) {
+            plan.add(etcd.roll().qualified(keys), "one member at a time");
+        }
+        plan.add(controlPlane.roll().qualified(keys), "one replica at a time");
+        plan.add(readiness.awaitReplacement(withEtcd).qualified(keys), "until no old replica is left");
+        plan.add(bootstrap.publish().qualified(keys), "the CAs that nodes and aggregated API servers trust");
+    }
+}

@@ -1,0 +1,94 @@
+package io.hcp.core.internal.cluster.state;
+
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.record.DataRecordText;
+import io.hcp.core.internal.cluster.record.KeyProgress;
+import io.hcp.core.internal.cluster.record.Served;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The copies of a tenant's {@link DataRecord} that this process has seen, apart from the one in the status. No I/O.
+ *
+ * @param inSecret the copy on the cluster CA's Secret
+ * @param inDatastore what the last check of the datastore found; empty if the other copies were up to date
+ * @param keys the progress of the keys in the tenant's Secrets; empty until these have been listed
+ */
+record KnownDataRecord(Optional<DataRecord> inSecret, Optional<DataRecord> inDatastore, Optional<KeyProgress> keys) {
+    static final KnownDataRecord NONE = new KnownDataRecord(Optional.empty(), Optional.empty(), Optional.empty());
+
+    KnownDataRecord with(TenantSecrets secrets) {
+        KeyProgress present = KeyProgress.of(secrets.rotationText());
+        Optional<DataRecord> stored =
+                secrets.clusterAuthority().flatMap(ca -> DataRecord.on(ca).or(() -> ofRetained(ca, present)));
+        return new KnownDataRecord(stored, inDatastore, Optional.of(present));
+    }
+
+    /** Derives the record of a tenant that an earlier library version deleted with policy {@code Retain}. */
+    private static Optional<DataRecord> ofRetained(ClusterObject caSecret, KeyProgress present) {
+        return caSecret.annotation(TenantResource.RETAINED_ID)
+                .filter(id -> Served.of(Optional.of(caSecret)) != Served.NO)
+                .flatMap(id -> TenantResource.noted(caSecret).map(state -> {
+                    DataRecord first = DataRecord.first(id, state, present);
+                    return state.servedVersion().map(first::withVersion).orElse(first);
+                }));
+    }
+
+    KnownDataRecord withDatastore(Optional<DataRecord> found) {
+        return new KnownDataRecord(inSecret, found, keys);
+    }
+
+    Optional<DataRecord> newest(ClusterObject tenant) {
+        Optional<DataRecord> inStatus =
+                tenant.text("status", DataRecord.STATUS_FIELD).flatMap(DataRecordText::read);
+        return DataRecord.newest(tenant.text("spec", "tenantId"), List.of(inSecret, inStatus, inDatastore));
+    }
+
+    /** Returns the custom resource with its stored state corrected by the newest record. */
+    ClusterObject correct(ClusterObject tenant) {
+        return keys.flatMap(present -> newest(tenant)
+                        .map(record -> withoutOvertakenUpgrade(withState(tenant, record, present), record)))
+                .orElse(tenant);
+    }
+
+    private static ClusterObject withState(ClusterObject tenant, DataRecord record, KeyProgress present) {
+        return new TenantResource(tenant)
+                .recordAnnotation()
+                .flatMap(state -> Optional.of(record.correct(state, specVersion(tenant), present))
+                        .filter(corrected -> !corrected.equals(state)))
+                .map(corrected -> tenant.withAnnotation(TenantResource.RECORD_ANNOTATION, corrected.text()))
+                .orElse(tenant);
+    }
+
+    /** Ends an upgrade that an older copy shows as unfinished, because it could roll back to a version that is too old. */
+    private static ClusterObject withoutOvertakenUpgrade(ClusterObject tenant, DataRecord record) {
+        return UpgradeState.of(tenant)
+                .filter(upgrade -> upgrade.isInProgress() && record.needsNewerThan(upgrade.reached()))
+                .map(upgrade -> upgrade.ended().on(tenant))
+                .orElse(tenant);
+    }
+
+    /** Returns the custom resource with the Kubernetes version that its data needs, if its spec has an older one. */
+    ClusterObject withNeededVersion(ClusterObject tenant) {
+        return newest(tenant)
+                .filter(record ->
+                        specVersion(tenant).filter(record::needsNewerThan).isPresent())
+                .flatMap(DataRecord::version)
+                .map(version -> tenant.with(version.toString(), "spec", "kubernetes", "version"))
+                .orElse(tenant);
+    }
+
+    private static Optional<KubernetesVersion> specVersion(ClusterObject tenant) {
+        try {
+            return tenant.text("spec", "kubernetes", "version").map(KubernetesVersion::parse);
+        } catch (InvalidSpecException e) {
+            return Optional.empty();
+        }
+    }
+}

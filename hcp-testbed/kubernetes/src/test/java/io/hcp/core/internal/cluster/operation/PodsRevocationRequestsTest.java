@@ -1,0 +1,117 @@
+package io.hcp.core.internal.cluster.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.api.model.RotationStage;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotFile;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.testbed.cluster.RequestedPods;
+import io.hcp.testbed.cluster.SharingWorld;
+import io.hcp.testbed.fake.InMemoryPods;
+import io.hcp.testbed.fake.UnderWorld;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A TenantOperation revokes the keys of a tenant whose Secrets have leaked. */
+@Tag("data-safety")
+class PodsRevocationRequestsTest extends RequestedPods {
+    private static final String OPERATION = "TenantOperation leak";
+
+    PodsRevocationRequestsTest() {
+        super(SharingWorld.open());
+    }
+
+    private void create(Kind kind, String name, Map<String, Object> spec) {
+        world.applyAsOther(ClusterObject.named(kind, "tenants", name).with(spec, "spec"));
+    }
+
+    private void revoke() {
+        create(Kind.OPERATION, "leak", Map.of("tenant", "acme", "rotate", Map.of("revoke", true)));
+        rest(Duration.ofMinutes(5));
+    }
+
+    @Test
+    void revoke_providedCaAndSharedDatastore_namesWhatStaysValid() {
+        SharingWorld.provideAuthority(world, "corporate");
+        answering();
+        world.applyAsOther(description("acme")
+                .with("shared", "spec", "dataStore", "name")
+                .with("corporate", "spec", "pki", "authorities", "cluster", "secretName"));
+        pass(Duration.ofSeconds(30));
+
+        revoke();
+
+        assertThat(status(OPERATION, "phase")).as(status(OPERATION, "message")).isEqualTo("Done");
+        assertThat(status(OPERATION, "message"))
+                .contains("the provided ClusterAuthority", "login to datastore \"shared\"");
+    }
+
+    @Test
+    void revoke_joinTokenWasDelivered_endsItAndDeliversAnother() {
+        begin();
+        create(Kind.JOIN_TOKEN, "pool", Map.of("tenant", "acme", "validFor", "720h"));
+        pass(Duration.ofSeconds(10));
+        String leaked = deliveredTokenId();
+
+        revoke();
+
+        assertThat(status(OPERATION, "phase")).as(status(OPERATION, "message")).isEqualTo("Done");
+        assertThat(deliveredTokenId()).isNotEqualTo(leaked);
+        assertThat(world.inside().list("acme", "/api/v1/namespaces/kube-system/secrets"))
+                .singleElement()
+                .asString()
+                .contains("bootstrap-token-" + deliveredTokenId());
+    }
+
+    private String deliveredTokenId() {
+        String token = object("Secret pool.join-token")
+                .flatMap(secret -> secret.text("data", "token"))
+                .orElseThrow();
+        return new String(Base64.getDecoder().decode(token), StandardCharsets.UTF_8).split("\\.", -1)[0];
+    }
+
+    @Test
+    void revoke_rolloutHangs_saysWhyItWaits() {
+        begin();
+        world.breakPods(pod -> pod.object("spec").toString().contains("example.com/bad"));
+        world.applyAsOther(description("acme")
+                .with(
+                        List.of(Map.of("name", "logs", "image", "example.com/bad:1")),
+                        "spec",
+                        "controlPlane",
+                        "additionalContainers"));
+        pass(Duration.ofSeconds(30));
+
+        revoke();
+        rest(Duration.ofMinutes(30));
+
+        assertThat(status(OPERATION, "message")).startsWith("stage Requested; the tenant reports Pod");
+    }
+
+    @Test
+    void revoke_nightlySchedule_takesASnapshotWithoutTheRevokedKeysAtOnce() {
+        begin();
+        create(Kind.SNAPSHOT_SCHEDULE, "nightly", Map.of("recipient", KEY.recipient(), "interval", "168h", "keep", 7));
+        rest(Duration.ofMinutes(2));
+        assertThat(snapshots()).hasSize(1);
+
+        revoke();
+
+        String newest =
+                snapshots().get(snapshots().size() - 1).text("status", "file").orElseThrow();
+        try (HostedControlPlanes elsewhere = InMemoryPods.on(new UnderWorld().open())) {
+            elsewhere
+                    .restore("acme", SnapshotFile.of(directory.resolve(newest), KEY.identity()))
+                    .awaitReady(LIMIT);
+            assertThat(elsewhere.rotations().status("acme").orElseThrow().stage())
+                    .isEqualTo(RotationStage.DONE);
+        }
+    }
+}
