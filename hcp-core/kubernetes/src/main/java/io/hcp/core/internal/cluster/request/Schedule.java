@@ -54,14 +54,16 @@ public record Schedule(ClusterObject object) {
     }
 
     /**
-     * Builds the TenantSnapshot object for the tenant's most recent due time. The object may not exist in the cluster
+     * Builds the TenantSnapshot object for the tenant's most recent due time, or for a later change of its keys. The object may not exist in the cluster
      * yet.
      */
-    public ClusterObject last(String tenant, Instant now) {
+    public ClusterObject last(String tenant, Optional<Instant> keysChanged, Instant now) {
+        Instant regular = moment(tenant, now);
+        Instant due = keysChanged
+                .filter(moment -> moment.isAfter(regular) && !moment.isAfter(now))
+                .orElse(regular);
         return ClusterObject.named(
-                        Kind.SNAPSHOT,
-                        object.namespace(),
-                        tenant + "-" + object.name() + "-" + MOMENT.format(moment(tenant, now)))
+                        Kind.SNAPSHOT, object.namespace(), tenant + "-" + object.name() + "-" + MOMENT.format(due))
                 .with(Map.of(LABEL, object.name()), "metadata", "labels")
                 .with(
                         Map.of(

@@ -6,11 +6,11 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.request.Overdue;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.request.Schedule;
 import io.hcp.core.internal.cluster.request.Scheduled;
-import io.hcp.core.internal.cluster.upgrade.UpgradeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,9 +36,23 @@ public final class Schedules {
     /**
      * The fields of a tenant that scheduling needs. Only these are kept, because the whole custom resource is large.
      */
-    private record Tenant(boolean ready, Optional<String> id, Optional<Instant> created) {
+    private record Tenant(
+            boolean ready, Optional<String> id, Optional<Instant> created, Optional<Instant> keysChanged) {
         static Tenant of(ClusterObject object) {
-            return new Tenant(serves(object), AssignedFields.tenantId(object), Schedules.created(object));
+            return new Tenant(
+                    serves(object), AssignedFields.tenantId(object), Schedules.created(object), keysChanged(object));
+        }
+
+        /** Returns when new keys began to sign or the old ones were withdrawn. Earlier snapshots would undo that change. */
+        private static Optional<Instant> keysChanged(ClusterObject object) {
+            Stream<Instant> withdrawn = object.parts("status", "conditions").stream()
+                    .filter(condition -> condition.text("type").equals(Optional.of(Condition.KEYS_ROTATED))
+                            && condition.text("status").equals(Optional.of("True")))
+                    .flatMap(condition -> condition.instant("lastTransitionTime").stream());
+            return Stream.concat(
+                            withdrawn,
+                            object.instant("metadata", "annotations", TenantResource.KEYS_CHANGED_AT).stream())
+                    .max(Comparator.naturalOrder());
         }
 
         /**
@@ -110,7 +124,7 @@ public final class Schedules {
     }
 
     /**
-     * Returns the TenantSnapshots to create now, for tenants that are serving. If several scheduled runs were missed,
+     * Returns the TenantSnapshots to create now, for tenants that are serving. A change of keys makes a snapshot due at once. If several scheduled runs were missed,
      * only the latest run is made up. A run is skipped if a newer snapshot already exists, which can happen after the
      * schedule was changed.
      */
@@ -121,7 +135,7 @@ public final class Schedules {
                     .values()
                     .forEach(schedule -> tenants.forEach((name, tenant) -> {
                         if (tenant.ready() && schedule.isFor(name)) {
-                            due.add(schedule.last(name, now));
+                            due.add(schedule.last(name, tenant.keysChanged(), now));
                         }
                     }));
             Map<List<String>, Instant> newest = newest(past(now));
