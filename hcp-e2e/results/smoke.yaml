@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "999b233b"
-inputs: "5f84b0834037e432"
+commit: "4e985ff3"
+inputs: "c18cb735f1734175"
 date: "2026-12-27"
 hardware: "2 cores, 24 GiB"
-seconds: 403
+seconds: 389
 figures:
-- "during the rollout, 0 of 982 requests failed on new connections and 0 of 982 on\
-  \ long-lived ones (1 declined and sent again)"
-- "all 100 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 741 requests failed on new connections and 0 of 741 on\
+  \ long-lived ones (4 declined and sent again)"
+- "all 76 acknowledged writes were stored and reached all watches"
 problems: []
