@@ -32,7 +32,8 @@ public final class Generations<T> {
     }
 
     /**
-     * Creates an instance from a list, without validation. The numbers must ascend from 1, and exactly one generation must have the stage {@code SIGNING}.
+     * Creates an instance from a list, without validation. The numbers must ascend from 1, and exactly one generation
+     * must have the stage {@code SIGNING}.
      */
     static <T> Generations<T> of(List<Generation<T>> all) {
         return new Generations<>(all);

@@ -107,7 +107,9 @@ final class StageFile {
         return new Content(stages, preparing);
     }
 
-    /** The numbers start at 1 and ascend by one. Only old generations that follow a withdrawn first one may be omitted. */
+    /**
+     * The numbers start at 1 and ascend by one. Only old generations that follow a withdrawn first one may be omitted.
+     */
     private static boolean follows(int number, SortedMap<Integer, Stage> stages) {
         int next = stages.isEmpty() ? 1 : stages.lastKey() + 1;
         return number == next || (number > next && stages.equals(Map.of(1, Stage.WITHDRAWN)));

@@ -145,8 +145,9 @@ public final class SnapshotDirectory extends SnapshotPlace {
     /**
      * Deletes all but the newest snapshots of a tenant.
      *
-     * <p>If a deleted tenant had the same name, its snapshots are counted separately, by tenant id. These snapshots are neither counted nor deleted: the final snapshot of a deleted tenant, those that
-     * {@link Upgrades#withSnapshots} took, and those that are dated in the future.
+     * <p>If a deleted tenant had the same name, its snapshots are counted separately, by tenant id. These snapshots are
+     * neither counted nor deleted: the final snapshot of a deleted tenant, those that {@link Upgrades#withSnapshots}
+     * took, and those that are dated in the future.
      *
      * @param newest how many snapshots to keep
      * @return the deleted files

@@ -43,7 +43,8 @@ public final class Upgrades {
     }
 
     /**
-     * Returns a copy that takes a snapshot of each tenant after the preflight checks have passed, and before the upgrade starts. Schedules and {@code retain} do not delete these snapshots.
+     * Returns a copy that takes a snapshot of each tenant after the preflight checks have passed, and before the
+     * upgrade starts. Schedules and {@code retain} do not delete these snapshots.
      *
      * @param recipient the age public key to encrypt for; see {@link SnapshotKey#recipient()}
      */

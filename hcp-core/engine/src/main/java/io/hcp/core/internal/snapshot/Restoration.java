@@ -81,7 +81,9 @@ public final class Restoration {
                         .konnectivityPort(Optional.empty()));
     }
 
-    /** Chooses the Kubernetes version of an existing tenant. API servers cannot read objects of a later minor version. */
+    /**
+     * Chooses the Kubernetes version of an existing tenant. API servers cannot read objects of a later minor version.
+     */
     private TenantControlPlane withVersion(TenantControlPlane current, KubernetesVersion ofSnapshot) {
         KubernetesVersion version = current.kubernetesVersion();
         if (ofSnapshot.minor() > version.minor()) {
@@ -230,7 +232,10 @@ public final class Restoration {
         return "%d keys as of revision %d, %s".formatted(found.keys(), found.revision(), found.takenAt());
     }
 
-    /** Returns the encryption keys that objects of the snapshot need, but that it does not list. Empty until {@link #verify} has run. */
+    /**
+     * Returns the encryption keys that objects of the snapshot need, but that it does not list. Empty until
+     * {@link #verify} has run.
+     */
     public List<String> unlistedKeys() {
         return keysInUse.stream()
                 .filter(key -> !head.tenant().encryption().keys().contains(key))

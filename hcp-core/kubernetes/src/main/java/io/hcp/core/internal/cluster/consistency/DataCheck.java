@@ -138,7 +138,9 @@ public record DataCheck(
         }
     }
 
-    /** Like {@link #update}, but does not try a datastore again that has not answered, unless the record has changed. */
+    /**
+     * Like {@link #update}, but does not try a datastore again that has not answered, unless the record has changed.
+     */
     public void afterStep(Lease lease) {
         records.update(lease);
         if (!attempted.get().equals(records.newest().map(DataRecord::counter))) {

@@ -22,7 +22,9 @@ public record DatastoreCopy(TenantKeys data) {
         return Octets.utf8(data.space().prefix() + NAME);
     }
 
-    /** Returns the record. A record of another tenant, whose snapshot was restored under this name, counts as missing. */
+    /**
+     * Returns the record. A record of another tenant, whose snapshot was restored under this name, counts as missing.
+     */
     Optional<DataRecord> read(String tenantId) {
         return data.keys().read(KeyRange.only(key()), EtcdKeys.LATEST, 1).entries().stream()
                 .flatMap(entry -> DataRecordText.read(entry.value().text()).stream())

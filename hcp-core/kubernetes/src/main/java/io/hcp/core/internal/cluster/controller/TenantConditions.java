@@ -11,8 +11,8 @@ import io.hcp.core.internal.cluster.status.StatusWriter;
 import io.hcp.core.internal.gateway.Lease;
 
 /**
- * Updates the data record, and the status conditions that are not written by any step of a plan. This happens before each operation, and
- * after a spec was rejected.
+ * Updates the data record, and the status conditions that are not written by any step of a plan. This happens before
+ * each operation, and after a spec was rejected.
  */
 public record TenantConditions(
         DataCheck data,

@@ -90,7 +90,8 @@ public record DataRecord(
 
     /**
      * Corrects the state in annotation {@code hcp.io/record}, which may come from an older copy of the custom resource.
-     * That annotation is also written by earlier library versions, which do not know this record. What they add is kept.
+     * That annotation is also written by earlier library versions, which do not know this record. What they add is
+     * kept.
      *
      * @param specVersion the version in the spec, which counts as served if the state names none
      * @param present the progress of the tenant's keys, according to its Secrets

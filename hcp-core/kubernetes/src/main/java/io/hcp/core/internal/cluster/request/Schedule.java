@@ -54,8 +54,8 @@ public record Schedule(ClusterObject object) {
     }
 
     /**
-     * Builds the TenantSnapshot object for the tenant's most recent due time, or for a later change of its keys. The object may not exist in the cluster
-     * yet.
+     * Builds the TenantSnapshot object for the tenant's most recent due time, or for a later change of its keys. The
+     * object may not exist in the cluster yet.
      */
     public ClusterObject last(String tenant, Optional<Instant> keysChanged, Instant now) {
         Instant regular = moment(tenant, now);

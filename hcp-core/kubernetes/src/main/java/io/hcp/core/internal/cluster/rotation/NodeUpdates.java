@@ -69,7 +69,8 @@ public record NodeUpdates(TenantConnection api, NodeKeys keys) {
 
     /**
      * Runs the update Job on each of these nodes, and returns the nodes that were updated. Nodes are updated one at a
-     * time until the first success, and then in batches of 10% of the nodes. With {@link OldKubelets}, all are updated one at a time.
+     * time until the first success, and then in batches of 10% of the nodes. With {@link OldKubelets}, all are updated
+     * one at a time.
      */
     public List<String> run(List<String> nodes, Time time) {
         List<String> updated = new ArrayList<>();

@@ -241,7 +241,10 @@ public record RotationSteps(
                 })
                 .losing(Irreversible.WITHDRAWAL);
     }
-    /** Checks that every replica rejects the withdrawn keys, ends the old join tokens, and removes the old CA from the nodes. */
+    /**
+     * Checks that every replica rejects the withdrawn keys, ends the old join tokens, and removes the old CA from the
+     * nodes.
+     */
     ClusterStep checkWithdrawal() {
         return ClusterStep.of("check withdrawal", Duration.ofSeconds(30), context -> {
             RotationState state = store.expect(RotationStage.WITHDRAWING);

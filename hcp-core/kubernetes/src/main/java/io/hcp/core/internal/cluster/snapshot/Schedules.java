@@ -43,7 +43,9 @@ public final class Schedules {
                     serves(object), AssignedFields.tenantId(object), Schedules.created(object), keysChanged(object));
         }
 
-        /** Returns when new keys began to sign or the old ones were withdrawn. Earlier snapshots would undo that change. */
+        /**
+         * Returns when new keys began to sign or the old ones were withdrawn. Earlier snapshots would undo that change.
+         */
         private static Optional<Instant> keysChanged(ClusterObject object) {
             Stream<Instant> withdrawn = object.parts("status", "conditions").stream()
                     .filter(condition -> condition.text("type").equals(Optional.of(Condition.KEYS_ROTATED))
@@ -124,9 +126,9 @@ public final class Schedules {
     }
 
     /**
-     * Returns the TenantSnapshots to create now, for tenants that are serving. A change of keys makes a snapshot due at once. If several scheduled runs were missed,
-     * only the latest run is made up. A run is skipped if a newer snapshot already exists, which can happen after the
-     * schedule was changed.
+     * Returns the TenantSnapshots to create now, for tenants that are serving. A change of keys makes a snapshot due at
+     * once. If several scheduled runs were missed, only the latest run is made up. A run is skipped if a newer snapshot
+     * already exists, which can happen after the schedule was changed.
      */
     public List<ClusterObject> due(Instant now) {
         List<ClusterObject> due = new ArrayList<>();

@@ -66,7 +66,9 @@ record KnownDataRecord(Optional<DataRecord> inSecret, Optional<DataRecord> inDat
                 .orElse(tenant);
     }
 
-    /** Ends an upgrade that an older copy shows as unfinished, because it could roll back to a version that is too old. */
+    /**
+     * Ends an upgrade that an older copy shows as unfinished, because it could roll back to a version that is too old.
+     */
     private static ClusterObject withoutOvertakenUpgrade(ClusterObject tenant, DataRecord record) {
         return UpgradeState.of(tenant)
                 .filter(upgrade -> upgrade.isInProgress() && record.needsNewerThan(upgrade.reached()))
