@@ -43,7 +43,12 @@ public final class Neighbours {
         long unused = root.keys().put(List.of(new KeyValue(Octets.utf8(key), Octets.utf8("of " + key), 0)));
     }
 
-    /** Returns all keys and values outside the tenant's prefix. */
+    /** Returns the key that names the owner of the tenant's data. It is outside the tenant's prefix. */
+    private Octets ownerMarker() {
+        return Octets.utf8("hcp.io/owner/" + tenantId);
+    }
+
+    /** Returns all keys and values that do not belong to the tenant. */
     private Map<Octets, Octets> others() {
         Map<Octets, Octets> found = new TreeMap<>();
         KeyRange rest = KeyRange.all();
@@ -58,6 +63,7 @@ public final class Neighbours {
             }
             more = page.more();
         }
+        found.remove(ownerMarker());
         return found;
     }
 
@@ -73,6 +79,7 @@ public final class Neighbours {
     public void assertAlone(boolean withData) {
         assertThat(root.auth().rolesOf(tenantId)).isEmpty();
         assertThat(root.keys().count(KeyRange.below("/" + tenantId + "/")) > 0).isEqualTo(withData);
+        assertThat(root.keys().count(KeyRange.only(ownerMarker())) > 0).isEqualTo(withData);
         assertThat(others()).isEqualTo(before);
         ids.forEach(
                 id -> assertThat(new EtcdTenancy(root, id).isEnsured()).as(id).isTrue());
