@@ -1,10 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "ff0b5ec8"
-inputs: "unknown"
-date: "2026-12-20"
+commit: "5f389708"
+inputs: "90ca5ab7f657eb6b"
+date: "2026-12-27"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 771
 figures:
-- "22 step classes, each next JVM went on: same CA, same data, nothing left; 3003 keys of neighbours in a shared etcd are what they were"
+- "the JVM was killed at 22 kinds of step; the next JVM always resumed with the same\
+  \ CA and data, and deletion left nothing behind; 3003 keys of other tenants in a\
+  \ shared etcd were unchanged"
 problems: []

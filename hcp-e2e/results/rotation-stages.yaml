@@ -1,10 +1,15 @@
 ---
 outcome: "PASSED"
-commit: "10a4bccd"
-inputs: "unknown"
-date: "2026-12-26"
+commit: "86c10f2f"
+inputs: "6f191175394262f0"
+date: "2026-12-27"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 771
 figures:
-- "taken back at Requested, and after kill -9 at Distributing, Distributed, Issuing and Issued: the first kubeconfig works; killed in Distributing, Issuing and Withdrawing, paused at Requested, Distributed and Issued, and finished; the snapshot from before is restored: its Secret is read, the first kubeconfig stays refused"
+- "a rotation was rolled back at stage Requested, and after SIGKILL at Distributing,\
+  \ Distributed, Issuing and Issued; the original kubeconfig still worked"
+- "a rotation finished after SIGKILL at Distributing, Issuing and Withdrawing, and\
+  \ pauses at Requested, Distributed and Issued"
+- "after restoring a snapshot from before the rotation, its Secret was readable and\
+  \ the original kubeconfig was still rejected"
 problems: []

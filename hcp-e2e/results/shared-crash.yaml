@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "8f54bc5f"
-inputs: "unknown"
-date: "2026-12-18"
+commit: "5f389708"
+inputs: "e5e74de96bcac5ab"
+date: "2026-12-27"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 151
 figures:
-- "22 kills, each next JVM went on; 3003 keys of neighbours are what they were after both deletions"
+- "the next JVM resumed after each of 23 kills; 3003 keys of other tenants were unchanged\
+  \ after the tenant was deleted, with and without its data"
 problems: []
