@@ -1,10 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "c160682a"
-inputs: "unknown"
-date: "2026-12-20"
+commit: "857bc957"
+inputs: "5d4347e3c8faa885"
+date: "2026-12-27"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 371
 figures:
-- "3 members of 64 MiB were full after 121 objects, and told; they took writes again 34 s after these were deleted; full once more, 43 s after 128 MiB were applied; 0 of 2172 reads failed"
+- "an etcd with 3 members and a 64 MiB quota was full after 124 objects, and the status\
+  \ reported it; writes succeeded again 9 s after the objects were deleted and, when\
+  \ it was full again, 44 s after the quota was raised to 128 MiB; for reads, 0 of\
+  \ 2775 requests failed on new connections and 0 of 2775 on long-lived ones"
 problems: []
