@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.immutables.value.Value;
 
-/** A tenant's deletion policy and maintenance window. Immutable and thread-safe. */
+/** How a tenant is upgraded and deleted. Immutable and thread-safe. */
 @Value.Immutable
 @ModelStyle
 public abstract class LifecycleProfile implements WithLifecycleProfile {
@@ -20,13 +20,31 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
 
     /**
      * The public key with which the tenant's final snapshot is encrypted: an age recipient, starting with {@code age1}.
-     * It is required if the deletion policy is {@link DeletionPolicy#SNAPSHOT}, and is otherwise unused.
+     * It is required if the deletion policy is {@link DeletionPolicy#SNAPSHOT}, and for {@link #allowMultiMinorUpgrade()}.
      */
     @Value.Redacted // Hidden in toString(), because a user may paste the private key here by mistake.
     public abstract Optional<String> snapshotRecipient();
 
     /** When scheduled upgrades and rotations may start. Default: at any time. Not supported by the local backend. */
     public abstract Optional<MaintenanceWindow> maintenanceWindow();
+
+    /**
+     * Whether the spec's Kubernetes version may rise by several minor versions at once. The tenant then passes through
+     * each of them, after a snapshot for {@link #snapshotRecipient()}. Default: false. Not supported by the local backend.
+     */
+    @Value.Default
+    public boolean allowMultiMinorUpgrade() {
+        return false;
+    }
+
+    /**
+     * Whether the spec's Kubernetes version may rise although kubelets would then be more than three minor versions
+     * behind. Default: false. Not supported by the local backend.
+     */
+    @Value.Default
+    public boolean ignoreKubeletSkew() {
+        return false;
+    }
 
     /** Builds a {@link LifecycleProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableLifecycleProfile.Builder {

@@ -3,6 +3,7 @@ package io.hcp.testbed.fake;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import io.hcp.core.internal.cluster.gateway.Pods;
@@ -116,15 +117,23 @@ final class FakeUnderPods implements Pods {
                 .filter(UnderBudgets::isReady)
                 .filter(found -> ApiServerInPod.isKnown(world, found, authorities))
                 .map(found -> ApiServerInPod.trusts(world, found, authorities)
-                        ? new FakeTenantConnection(
-                                        world.inside(),
-                                        found.label("hcp.io/tenant").orElse(""),
-                                        world.time().instant(),
-                                        () -> ApiServerInPod.tokenKeys(world, found, authorities))
-                                .send(method, path, body, headers)
+                        ? answer(found, authorities).send(method, path, body, headers)
                         : new HttpAnswer(401, "Unauthorized"))
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.TENANT_API, "pod " + pod + " cannot be reached", "check that the pod is running")));
+    }
+
+    private TenantConnection answer(ClusterObject pod, TenantPki authorities) {
+        UnderWorld world = cluster.world();
+        String tenant = pod.label("hcp.io/tenant").orElse("");
+        TenantConnection objects = new FakeTenantConnection(
+                world.inside(),
+                tenant,
+                world.time().instant(),
+                () -> ApiServerInPod.tokenKeys(world, pod, authorities));
+        return (method, path, body, headers) -> path.equals(ControllerLease.PATH)
+                ? ControllerLease.read(world, tenant)
+                : objects.send(method, path, body, headers);
     }
 
     private void tell(String pod, TenantObject object) {

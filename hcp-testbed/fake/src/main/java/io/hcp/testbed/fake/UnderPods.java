@@ -30,6 +30,8 @@ public final class UnderPods {
     private Predicate<String> missingImages = image -> false;
     private Function<ClusterObject, Optional<String>> admission = pod -> Optional.empty();
 
+    private volatile Predicate<ClusterObject> failingLeaders = pod -> false;
+
     UnderPods(UnderWorld world) {
         this.world = world;
     }
@@ -40,6 +42,15 @@ public final class UnderPods {
             missingImages = images;
             world.entries().touch();
         }
+    }
+
+    /** Makes kube-controller-manager in matching pods exit whenever it becomes the leader. */
+    public void breakLeaders(Predicate<ClusterObject> pods) {
+        failingLeaders = pods;
+    }
+
+    boolean failsAsLeader(ClusterObject pod) {
+        return failingLeaders.test(pod);
     }
 
     /**

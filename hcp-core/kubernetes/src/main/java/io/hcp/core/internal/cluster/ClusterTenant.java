@@ -16,14 +16,12 @@ import io.hcp.api.spi.TenantHealth;
 import io.hcp.api.spi.TenantLease;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
-import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
-import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.usage.ClusterUsage;
 import io.hcp.core.internal.engine.EngineTenant;
 import io.hcp.core.internal.engine.Ids;
@@ -57,7 +55,7 @@ final class ClusterTenant implements EngineTenant {
     /** The custom resource as it was when the reconcile was planned. */
     private volatile Optional<TenantResource> reconciled = Optional.empty();
 
-    private record Prepared(ClusterPlan planned, StepContext.Factory contexts, DataCheck data) implements PreparedPlan {
+    private record Prepared(ClusterPlan planned, TenantFeatures features) implements PreparedPlan {
         @Override
         public Plan plan() {
             return planned.plan();
@@ -65,11 +63,17 @@ final class ClusterTenant implements EngineTenant {
 
         @Override
         public String run(PlanStep step, TenantLease lease) {
-            String evidence = planned.steps().step(step.id()).run(contexts.create((Lease) lease, planned.steps()));
+            String evidence =
+                    planned.steps().step(step.id()).run(features.contexts.create((Lease) lease, planned.steps()));
             if (plan().kind() != PlanKind.DELETE) {
-                data.afterStep((Lease) lease);
+                features.data.afterStep((Lease) lease);
             }
             return evidence;
+        }
+
+        @Override
+        public Optional<PreparedPlan> recover(HcpException failure, TenantLease lease) {
+            return features.planning.toRollBack(plan()).map(rollback -> new Prepared(rollback, features));
         }
     }
 
@@ -120,7 +124,7 @@ final class ClusterTenant implements EngineTenant {
     }
 
     private PreparedPlan prepare(ClusterPlan planned) {
-        return new Prepared(planned, features.contexts, features.data);
+        return new Prepared(planned, features);
     }
 
     @Override

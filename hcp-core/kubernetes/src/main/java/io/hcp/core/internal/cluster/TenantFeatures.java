@@ -51,12 +51,11 @@ import io.hcp.core.internal.cluster.probe.TenantProbe;
 import io.hcp.core.internal.cluster.provisioning.BootstrapSteps;
 import io.hcp.core.internal.cluster.provisioning.ContainerSecrets;
 import io.hcp.core.internal.cluster.provisioning.ControlPlaneSteps;
-import io.hcp.core.internal.cluster.provisioning.Convergence;
-import io.hcp.core.internal.cluster.provisioning.KeyRolloutSteps;
 import io.hcp.core.internal.cluster.provisioning.NamespaceIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningPlanner;
 import io.hcp.core.internal.cluster.provisioning.ReadinessSteps;
+import io.hcp.core.internal.cluster.provisioning.RolloutSteps;
 import io.hcp.core.internal.cluster.provisioning.SpecReferences;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.provisioning.SpecSteps;
@@ -75,6 +74,8 @@ import io.hcp.core.internal.cluster.state.ProvidedSecrets;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.upgrade.CheckedRollout;
 import io.hcp.core.internal.cluster.upgrade.ClusterUpgrade;
+import io.hcp.core.internal.cluster.upgrade.SnapshotBeforeUpgrade;
+import io.hcp.core.internal.cluster.upgrade.UpgradeObserver;
 import io.hcp.core.internal.cluster.upgrade.UpgradePlanner;
 import io.hcp.core.internal.cluster.upgrade.UpgradePreflight;
 import io.hcp.core.internal.cluster.upgrade.UpgradeSteps;
@@ -162,7 +163,8 @@ final class TenantFeatures implements ManagedTenant {
                 data,
                 planner);
         var resolver = new SpecResolver(new EgressChoice(b.cluster), new NamespaceIds(b.cluster), b.namespace.random());
-        var convergence = new Convergence(b.resource, b.cache, b.reader, provisioner);
+        var rollouts =
+                new RolloutSteps(certificates, etcd, planner.controlPlane(), planner.readiness(), planner.bootstrap());
 
         DeletionPlanner deletion = deletion(b, etcd.starter());
         Adopter adopter = adopter(b, resolver, provisioner, deletion);
@@ -185,28 +187,14 @@ final class TenantFeatures implements ManagedTenant {
                         new SupersededTokens(b.cluster, b.resource, b.apiServers),
                         store,
                         nodes),
-                new KeyRolloutSteps(
-                        certificates, etcd, planner.controlPlane(), planner.readiness(), planner.bootstrap()));
-        var upgrades = new UpgradePlanner(
-                b.resource,
-                new UpgradeSteps(
-                        b.resource,
-                        b.workloads,
-                        b.journal,
-                        b.images,
-                        convergence,
-                        new CheckedRollout(b.time, b.watch, b.apiServers)));
+                rollouts);
+        UpgradeObserver upgrades = upgrades(b, rollouts);
         planning =
                 new TenantPlanning(b.resource, b.reader, resolver, provisioner, rotations, upgrades, deletion, adopter);
         rotation = new ClusterRotation(
                 b.cluster, b.time, b.reader, store, nodes, planning::withRotation, b.cache.newValue());
         upgrade = new ClusterUpgrade(
-                b.cluster,
-                b.resource,
-                b.reader,
-                provisioner,
-                upgrades,
-                new UpgradePreflight(b.cluster.pods(), b.apiServers));
+                b.cluster, b.resource, b.reader, provisioner, upgrades.planner(), upgrades.preflight());
 
         var emptyEtcd = new EtcdRestoreSteps(
                 b.clock, b.reader, b.status, b.watch, deletion.steps().pods(), etcd);
@@ -258,6 +246,21 @@ final class TenantFeatures implements ManagedTenant {
                 roll,
                 new MemberJoin(b.names, b.resource, b.workloads, connections, roll, waits),
                 new QuorumRecovery(b.resource, b.workloads, b.status, start, roll, waits));
+    }
+
+    private static UpgradeObserver upgrades(TenantBase b, RolloutSteps rollouts) {
+        var steps = new UpgradeSteps(
+                b.resource,
+                b.journal,
+                b.status,
+                rollouts.controlPlane(),
+                new CheckedRollout(b.time, b.watch, b.apiServers),
+                new SnapshotBeforeUpgrade(b.cluster, b.time, b.resource, b.journal));
+        return new UpgradeObserver(
+                b.objects,
+                b.resource,
+                new UpgradePreflight(b.cluster.pods(), b.apiServers),
+                new UpgradePlanner(b.resource, steps, rollouts));
     }
 
     private static DeletionPlanner deletion(TenantBase b, EtcdStart etcd) {

@@ -20,7 +20,7 @@ import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
-import io.hcp.core.internal.cluster.upgrade.UpgradePlanner;
+import io.hcp.core.internal.cluster.upgrade.UpgradeObserver;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.rules.ClusterRules;
@@ -34,7 +34,7 @@ record TenantPlanning(
         SpecResolver resolver,
         Provisioner provisioner,
         RotationPlanner rotation,
-        UpgradePlanner upgrade,
+        UpgradeObserver upgrade,
         DeletionPlanner deletion,
         Adopter adopter) {
     ClusterPlan toApply(TenantControlPlane submitted) {
@@ -51,16 +51,18 @@ record TenantPlanning(
         StoredTenant stored = provisioner.data().inspect() ? reader.read() : read;
         return OpenAdoption.of(stored)
                 .map(open -> adopter.toApply(kind, submitted, open))
-                .orElseGet(() ->
-                        provisioner.plan(kind, resolver.resolve(submitted, stored), stored, requested(kind, stored)));
+                .orElseGet(() -> {
+                    TenantControlPlane spec = resolver.resolve(submitted, stored);
+                    return provisioner.plan(kind, spec, stored, requested(kind, spec, stored));
+                });
     }
     /**
      * Returns the key rotation and the upgrade that the plan must continue. Only a reconcile continues a rotation; an
      * apply does not.
      */
-    private RequestedChanges requested(PlanKind kind, StoredTenant stored) {
+    private RequestedChanges requested(PlanKind kind, TenantControlPlane spec, StoredTenant stored) {
         return (kind == PlanKind.APPLY ? RequestedChanges.NONE : rotation.pending(stored))
-                .withUpgrade(upgrade.pending(kind, stored));
+                .withUpgrade(upgrade.pending(kind, spec, stored));
     }
 
     ClusterPlan toReconcile(StoredTenant stored) {
@@ -72,11 +74,10 @@ record TenantPlanning(
     }
     /** Returns the plan that a reconcile would execute if the key rotation {@code state} were started. */
     Plan withRotation(StoredTenant stored, RotationState state) {
+        TenantControlPlane spec = stored.resource().orElseGet(resource::require).spec();
         return provisioner
                 .planAccepted(
-                        stored.resource().orElseGet(resource::require).spec(),
-                        stored,
-                        rotation.of(state).withUpgrade(upgrade.pending(PlanKind.RECONCILE, stored)))
+                        spec, stored, rotation.of(state).withUpgrade(upgrade.pending(PlanKind.RECONCILE, spec, stored)))
                 .plan();
     }
     /**
@@ -92,11 +93,17 @@ record TenantPlanning(
                 .filter(tenant -> OpenAdoption.of(stored).stream()
                         .allMatch(open -> open.stage() == AdoptionStage.ADOPTED
                                 && open.lacksKeys().isEmpty()))
-                .map(tenant -> provisioner.planAccepted(tenant.spec(), stored, requested(PlanKind.RECONCILE, stored)))
+                .map(tenant -> provisioner.planAccepted(
+                        tenant.spec(), stored, requested(PlanKind.RECONCILE, tenant.spec(), stored)))
                 .filter(planned -> planned.plan().obstacles().isEmpty())
                 .filter(planned -> planned.plan().steps().stream()
                         .anyMatch(step -> !step.id().equals(StepIds.AWAIT_ROLLOUT)
                                 && !step.id().equals(StepTitles.AWAIT_READY)));
+    }
+
+    /** Returns the plan that rolls an upgrade back, if one of its replicas has failed during this plan. */
+    Optional<ClusterPlan> toRollBack(Plan failed) {
+        return upgrade.planner().needsRollback(failed) ? Optional.of(toReconcile(reader.read())) : Optional.empty();
     }
 
     ClusterPlan toDelete() {

@@ -55,7 +55,7 @@ final class LifecycleSchema {
                             (b, policy) -> b.deletionPolicy(policy)),
                     Field.optional(
                             "snapshotRecipient",
-                            "Public key (age recipient) with which the final snapshot is encrypted. Required if deletionPolicy is Snapshot.",
+                            "Public key (age recipient) for the final snapshot, and for the snapshot before an upgrade by several minor versions. Required if deletionPolicy is Snapshot, or with allowMultiMinorUpgrade.",
                             Codecs.TEXT,
                             LifecycleProfile::snapshotRecipient,
                             (b, recipient) -> b.snapshotRecipient(recipient)),
@@ -64,7 +64,17 @@ final class LifecycleSchema {
                             "Time window in which requested upgrades and automatic key rotations may start. If unset, they may start at any time.",
                             WINDOW,
                             LifecycleProfile::maintenanceWindow,
-                            (b, window) -> b.maintenanceWindow(window))));
+                            (b, window) -> b.maintenanceWindow(window)),
+                    Field.flag(
+                            "allowMultiMinorUpgrade",
+                            "Allows kubernetes.version to rise by several minor versions at once. The tenant passes through each of them, after a snapshot for snapshotRecipient.",
+                            LifecycleProfile::allowMultiMinorUpgrade,
+                            (b, allow) -> b.allowMultiMinorUpgrade(allow)),
+                    Field.flag(
+                            "ignoreKubeletSkew",
+                            "Allows kubernetes.version to rise although kubelets would then be more than three minor versions behind.",
+                            LifecycleProfile::ignoreKubeletSkew,
+                            (b, ignore) -> b.ignoreKubeletSkew(ignore))));
 
     private LifecycleSchema() {}
 }

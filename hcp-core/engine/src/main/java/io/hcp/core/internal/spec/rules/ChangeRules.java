@@ -21,7 +21,7 @@ public final class ChangeRules {
      * Reports every forbidden change from the stored spec to the desired spec. Both must have their defaults resolved.
      */
     public static void check(TenantControlPlane stored, TenantControlPlane desired, Problems problems) {
-        version(stored.kubernetesVersion(), desired.kubernetesVersion(), problems);
+        version(stored.kubernetesVersion(), desired, problems);
         members(stored.dataStore().etcd(), desired.dataStore().etcd(), problems);
         name(stored.networkProfile(), desired.networkProfile(), problems);
         for (ImmutableField<TenantControlPlane> field : TenantSchema.TENANT.immutableFields()) {
@@ -69,7 +69,8 @@ public final class ChangeRules {
         return value.map(Problems::show).orElse("(unset)");
     }
 
-    private static void version(KubernetesVersion stored, KubernetesVersion desired, Problems problems) {
+    private static void version(KubernetesVersion stored, TenantControlPlane spec, Problems problems) {
+        KubernetesVersion desired = spec.kubernetesVersion();
         String path = "spec.kubernetes.version";
         if (desired.compareTo(stored) < 0) {
             problems.add(
@@ -77,7 +78,8 @@ public final class ChangeRules {
                     path,
                     desired,
                     "use " + stored + " or newer: stored objects cannot be downgraded");
-        } else if (desired.major() != stored.major() || desired.minor() > stored.minor() + 1) {
+        } else if (desired.major() != stored.major()
+                || (desired.minor() > stored.minor() + 1 && !spec.lifecycle().allowMultiMinorUpgrade())) {
             problems.add(
                     "VersionSkipsMinor",
                     path,

@@ -32,6 +32,12 @@ public final class LifecycleRules {
                     PATH,
                     "(none)",
                     "set the age recipient (public key) for the final snapshot, or choose deletionPolicy Retain");
+        } else if (recipient.isEmpty() && tenant.lifecycle().allowMultiMinorUpgrade()) {
+            problems.add(
+                    "RecipientMissing",
+                    PATH,
+                    "(none)",
+                    "set the age recipient (public key) for the snapshot before an upgrade, or leave out allowMultiMinorUpgrade");
         }
     }
 

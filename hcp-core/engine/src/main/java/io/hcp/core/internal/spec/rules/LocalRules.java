@@ -33,6 +33,7 @@ public final class LocalRules {
                     + "|(controlPlane\\.\\w+|dataStore\\.etcd)\\.resources\\."
                     + "|dataStore\\.etcd\\.(storage|pods)\\."
                     + "|addons\\.manifests"
+                    + "|lifecycle\\.(allowMultiMinorUpgrade|ignoreKubeletSkew)"
                     + "|addons\\.konnectivity\\.(address|hostname|sharesService|serviceAnnotations)"
                     + "|networkProfile\\.(service(Labels|Annotations)|egress(Policy|Exceptions)|underClusterCidrs|namedCertificates))");
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;

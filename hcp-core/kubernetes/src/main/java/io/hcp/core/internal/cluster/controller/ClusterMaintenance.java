@@ -155,24 +155,33 @@ public final class ClusterMaintenance implements MaintainedBackend {
 
     /** The fields of a tenant's custom resource that decide whether it needs a reconcile. */
     private record ObjectState(
-            long generation, boolean urgent, boolean deleting, boolean memberUnready, Optional<Instant> paused) {
+            long generation,
+            boolean urgent,
+            boolean deleting,
+            boolean memberUnready,
+            Optional<Instant> paused,
+            Optional<Boolean> upgrading) {
         static ObjectState of(ClusterObject object) {
             long generation = object.generation();
             boolean observed = object.observedGeneration() >= generation;
             StatusView status = new StatusView(object);
             String phase = status.phase();
             boolean calm = phase.equals("Ready") || phase.equals("Blocked");
+            Optional<Boolean> upgrading = UpgradeState.of(object).map(UpgradeState::isInProgress);
             return new ObjectState(
                     generation,
-                    !observed
-                            || !calm
-                            || object.isDeleting()
-                            || UpgradeState.of(object)
-                                    .filter(UpgradeState::isInProgress)
-                                    .isPresent(),
+                    !observed || !calm || object.isDeleting() || upgrading.orElse(false),
                     object.isDeleting(),
                     status.isFalse(Condition.DATASTORE_MEMBERS_READY),
-                    MaintenancePause.of(object));
+                    MaintenancePause.of(object),
+                    upgrading);
+        }
+
+        /** Whether a user has edited the spec or the pause, has requested an upgrade, or has cleared a failed one. */
+        boolean hasNewRequest(ObjectState before) {
+            return before.generation != generation
+                    || !before.paused.equals(paused)
+                    || (!before.upgrading.equals(upgrading) && upgrading.orElse(true));
         }
     }
 
@@ -295,9 +304,8 @@ public final class ClusterMaintenance implements MaintainedBackend {
                     unsettled.add(object.name());
                 }
                 listener.seen(object.name(), fresh.urgent() || fresh.memberUnready());
-            } else if (before.generation() != fresh.generation()
-                    || !before.paused().equals(fresh.paused())) {
-                // The spec or the pause annotation changed. The reconcile is urgent, because a user is waiting.
+            } else if (fresh.hasNewRequest(before)) {
+                // The reconcile is urgent, because a user is waiting.
                 listener.seen(object.name(), true);
             } else if (fresh.urgent()) {
                 listener.changed(object.name());

@@ -13,7 +13,7 @@ final class TransitionRules {
 
     /** Returns a copy of the schema with rules that reject forbidden changes. */
     static Schema add(Schema tenant) {
-        Schema limited = downgrade(tenant).at("spec.kubernetes.version", TransitionRules::minor);
+        Schema limited = downgrade(tenant).at("spec", TransitionRules::minor);
         for (ImmutableField<?> field : TenantSchema.TENANT.immutableFields()) {
             limited = keep(limited, field.path(), field.equality(), field.evenIfUnset(), REMEDY);
         }
@@ -29,11 +29,13 @@ final class TransitionRules {
                 .at("spec", spec -> spec.rule(presence, "leave " + field + " unchanged" + remedy));
     }
 
-    private static Schema minor(Schema version) {
-        return version.rule(
-                "int(%1$s[0]) < int(%2$s[0]) || (int(%1$s[0]) == int(%2$s[0]) && int(%1$s[1]) <= int(%2$s[1]) + 1)"
-                        .formatted(parts("self"), parts("oldSelf")),
-                "upgrade by one minor version at a time");
+    private static Schema minor(Schema spec) {
+        String version = ".kubernetes.version";
+        return spec.rule(
+                ("!has(self.kubernetes) || !has(oldSelf.kubernetes) || int(%1$s[0]) < int(%2$s[0]) || (int(%1$s[0]) == int(%2$s[0])"
+                                + " && (int(%1$s[1]) <= int(%2$s[1]) + 1 || self.?lifecycle.?allowMultiMinorUpgrade.orValue(false)))")
+                        .formatted(parts("self" + version), parts("oldSelf" + version)),
+                "upgrade by one minor version at a time, or set lifecycle.allowMultiMinorUpgrade");
     }
 
     /**

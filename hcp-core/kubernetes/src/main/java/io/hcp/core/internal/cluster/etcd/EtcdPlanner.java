@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.etcd;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -10,6 +11,7 @@ import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Plans the steps that start, add, replace or update the members of a tenant's dedicated etcd. */
@@ -20,6 +22,16 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
      * them then.
      */
     public List<ClusterObject> plan(ClusterPlanBuilder plan) {
+        return plan(plan, reason -> plan.add(steps.roll(), reason));
+    }
+
+    /** Like {@link #plan}, for a plan that restarts the members later anyway. */
+    public void planWithoutRoll(ClusterPlanBuilder plan) {
+        plan(plan, reason -> {});
+    }
+
+    @CanIgnoreReturnValue
+    private List<ClusterObject> plan(ClusterPlanBuilder plan, Consumer<String> roll) {
         ObservedClusterTenant observed = plan.observed();
         Optional<ClusterObject> rendered = plan.desired().flatMap(DesiredObjects::statefulSet);
         Optional<ObservedMembers> members = find(plan);
@@ -41,7 +53,7 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         } else if (members.get().areFewerThan(desired)) {
             plan.add(steps.addMembers(), members.get().shortage(desired));
         } else if (observed.isRoll(rendered.orElseThrow()) || !observed.stale().isEmpty()) {
-            plan.add(steps.roll(), observed.reasonToRoll(rendered.get()));
+            roll.accept(observed.reasonToRoll(rendered.get()));
         } else {
             untouched = plan.desired().orElseThrow().datastore();
         }
@@ -93,7 +105,7 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
                 .filter(volumes.preexisting()::contains)
                 .toList();
         boolean endsPods = Stream.of(StepIds.START_DATASTORE, StepIds.ROLL_DATASTORE, StepIds.STOP_DATASTORE)
-                .anyMatch(plan::has);
+                .anyMatch(plan::hasAny);
         return deleted.isEmpty() || !endsPods
                 ? Optional.empty()
                 : Optional.of(VolumeClaims.deleted(plan.spec().name(), deleted));

@@ -10,6 +10,7 @@ import io.hcp.api.model.Upgrade;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.rotation.RotationState;
@@ -112,8 +113,11 @@ public record ChangeRequests(
                 .orElse("");
     }
 
-    /** Returns the status fields of a finished request. They name what a rotation has left unchanged. */
+    /** Returns the status fields of a finished request. They name what it has not done. */
     Map<String, Object> result(Request request) {
+        if (lacksSnapshot(request)) {
+            return Map.of("message", "the tenant already ran this version, so no snapshot was taken");
+        }
         return cluster.objects()
                 .get(Kind.TENANT, request.tenant())
                 .filter(any -> request.object().object("spec").containsKey(ROTATE))
@@ -155,10 +159,24 @@ public record ChangeRequests(
         Upgrade upgrade = Documents.read(
                 UpgradeSchema.UPGRADE,
                 request.object().with(null, "spec", UPGRADE, RECIPIENT).object("spec", UPGRADE));
-        TenantControlPlane present = tenantSpec(request);
-        if (present.kubernetesVersion().equals(upgrade.version())
-                || progress.filter(found -> found.request().equals(id)).isPresent()) {
+        TenantControlPlane present = runningSpec(request);
+        boolean isOwn = progress.filter(found -> found.request().equals(id)).isPresent();
+        if (present.kubernetesVersion().equals(upgrade.version())) {
+            if (!isOwn && !request.isUntouched() && lacksSnapshot(request)) {
+                throw new HcpException(
+                        ErrorKind.BLOCKED,
+                        "the tenant runs " + upgrade.version()
+                                + ", but no snapshot was taken: its spec had already started the upgrade",
+                        "create a TenantSnapshot. Next time, create the TenantOperation before you change the spec, or together with that change");
+            }
             return Optional.empty();
+        }
+        if (isOwn) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the upgrade has stopped: spec.kubernetes.version was changed, and the tenant runs "
+                            + present.kubernetesVersion(),
+                    "create a TenantOperation with a different name if you still need it");
         }
         // Throw now if there is no upgrade path to the version, instead of when the maintenance window opens.
         UpgradePath.of(present.kubernetesVersion(), upgrade);
@@ -177,10 +195,20 @@ public record ChangeRequests(
                         .orElse(""));
     }
 
-    private TenantControlPlane tenantSpec(Request request) {
+    private boolean lacksSnapshot(Request request) {
+        return request.asked(UPGRADE, RECIPIENT).isPresent()
+                && findSnapshot(request)
+                        .map(Request::new)
+                        .filter(Request::isDone)
+                        .isEmpty();
+    }
+
+    /** Returns the tenant's spec with the version that runs. */
+    private TenantControlPlane runningSpec(Request request) {
         return cluster.objects()
                 .get(Kind.TENANT, request.tenant())
-                .map(tenant -> new TenantResource(tenant).spec())
+                .map(tenant -> RunningVersion.withoutUpgrade(new TenantResource(tenant))
+                        .spec())
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.NOT_FOUND,
                         "tenant \"" + request.tenant() + "\" does not exist",

@@ -51,6 +51,8 @@ public record BootstrapSteps(
             plan.add(bootstrap(), "for administrators and for health checks");
         } else if (!content.roles().isEmpty()) {
             plan.add(bootstrap(), content.reason());
+        } else if (plan.hasAny(PUBLISH)) {
+            return; // An upgrade writes the objects.
         } else if (plan.has(EndpointSteps.EXPOSE) || !isPublished(plan)) {
             plan.add(publish(), "for clients and nodes of the tenant");
         } else if (!content.endpoints().isEmpty()) {

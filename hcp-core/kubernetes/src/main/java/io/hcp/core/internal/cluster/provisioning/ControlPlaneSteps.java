@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The plan steps that apply the control plane's Deployment, and the step that repairs drifted objects without replacing
@@ -49,14 +50,9 @@ public record ControlPlaneSteps(
         Optional<ClusterObject> deployment =
                 plan.desired().map(DesiredObjects::deployment).filter(observed::has);
         if (deployment.isEmpty()) {
-            plan.add(start(), "version " + plan.spec().kubernetesVersion(), after);
+            plan.add(start(), "version " + plan.version(), after);
         } else if (observed.isRoll(deployment.get())) {
-            if (observed.sharesKey()) {
-                plan.add(
-                        shareKey(),
-                        "every replica must be able to decrypt with the new key before any replica encrypts with it",
-                        after);
-            }
+            planSharedKey(plan, after);
             plan.add(roll(plan), reasonToRoll(observed, deployment.get()), observed.sharesKey() ? plan.ids() : after);
         } else if (plan.spec().addons().konnectivity()
                 && observed.outdatedCertificates().contains(TunnelServer.CERTIFICATE)) {
@@ -69,6 +65,22 @@ public record ControlPlaneSteps(
                 .filter(account -> !CertificateSteps.isPlanned(plan))
                 .ifPresent(toCheck::add);
         plan.add(repair(), reasonToRepair(plan, toCheck), after);
+    }
+
+    /** Like {@link #plan}, for replicas that the rollouts of an upgrade replace. */
+    void planAround(ClusterPlanBuilder plan, Consumer<ClusterPlanBuilder> rollouts, List<ClusterObject> untouched) {
+        planSharedKey(plan, plan.ids());
+        rollouts.accept(plan);
+        plan.add(repair(), reasonToRepair(plan, untouched));
+    }
+
+    private void planSharedKey(ClusterPlanBuilder plan, Set<String> after) {
+        if (plan.observed().sharesKey()) {
+            plan.add(
+                    shareKey(),
+                    "every replica must be able to decrypt with the new key before any replica encrypts with it",
+                    after);
+        }
     }
 
     private static Optional<String> reasonToRepair(ClusterPlanBuilder plan, List<ClusterObject> objects) {
@@ -108,7 +120,9 @@ public record ControlPlaneSteps(
     }
 
     private ClusterStep roll(ClusterPlanBuilder plan) {
-        return roll().losing(Irreversible.upgrade(plan.spec(), plan.observed().record()));
+        return roll().losing(Irreversible.upgrade(
+                plan.spec().withKubernetesVersion(plan.version()),
+                plan.observed().record()));
     }
 
     private String apply(StepContext context) {
@@ -126,12 +140,13 @@ public record ControlPlaneSteps(
             DesiredObjects desired = context.desired(reading);
             certificates.issue(context, reading);
             context.applyAll(desired.controlPlane());
-            return rollout.await(reading, desired, StatefulSetView::hasQuorum) + "; "
+            return rollout.await(context, reading, StatefulSetView::hasQuorum) + "; "
                     + certificates.issue(context, context.record());
         });
     }
 
-    private void prepare(StepContext context) {
+    /** Does what must precede each new pod template of the replicas. */
+    public void prepare(StepContext context) {
         images.beforeControlPlane(context);
         // Store the Kubernetes version before its API servers start, because they may write objects in that version's
         // format.

@@ -5,6 +5,7 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.pki.CaPresence;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
+import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.ObservedChanges;
@@ -44,12 +45,16 @@ public record Provisioner(
             references.requireAgain(spec, stored);
         }
         inspector.manifests().requireAdded(spec, stored);
-        ObservedClusterTenant observed = observer.observe(stored, spec, inspector.observe(spec));
+        TenantControlPlane running = requested
+                .upgrade()
+                .map(change -> RunningVersion.specAt(spec, change.running()))
+                .orElse(spec);
+        ObservedClusterTenant observed = observer.observe(stored, running, inspector.observe(running));
         Optional<Finding> silence = inspector.probe().diagnoseSilence();
         if (observed.authorities() == CaPresence.ABSENT) {
             references.requireAuthorities(spec);
         }
-        Optional<DesiredObjects> desired = observer.render(stored, spec, isChange);
+        Optional<DesiredObjects> desired = observer.render(stored, spec, running, isChange);
         ClusterPlanBuilder plan = new ClusterPlanBuilder(spec, desired, observer.withAdmission(observed, desired));
         return new ClusterPlan(planner.plan(kind, plan, requested), changesSeen, silence);
     }

@@ -119,7 +119,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
 
     /** Blocks the replacement of an expired CA while the spec has a change that needs working pods to be safe. */
     Optional<Obstacle> changeWithExpiredCa() {
-        boolean addsMembers = plan.ids().stream().anyMatch(id -> id.startsWith(StepIds.ROLL_DATASTORE))
+        boolean addsMembers = plan.hasAny(StepIds.ROLL_DATASTORE)
                 && ObservedMembers.of(observed(), name())
                         .filter(members -> members.set().replicas() < PodTopology.members(plan.spec()))
                         .isPresent();

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.provisioning;
 
-import io.hcp.api.error.ErrorKind;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.certificates.AuthoritySteps;
@@ -18,6 +17,7 @@ import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Orders the steps of all features into a plan that creates, changes or repairs a tenant. Sends no request. */
@@ -35,61 +35,82 @@ public record ProvisioningPlanner(
         QuotaSteps quota,
         ManifestSteps manifests) {
     public StepPlan<ClusterStep> plan(PlanKind kind, ClusterPlanBuilder plan, RequestedChanges requested) {
-        // A requested upgrade replaces the usual steps. It adds its own steps, which also apply all other spec changes
-        // while moving from version to version.
-        if (requested.upgrade().isPresent()) {
-            requested.upgrade().get().accept(plan);
-        } else if (requested.position() == RequestedChanges.Position.ALONE) {
-            spec.plan(plan);
-            requested.rotation().accept(plan);
+        spec.plan(plan);
+        if (requested.position() == RequestedChanges.Position.ALONE) {
+            planExpiredCa(plan, requested);
         } else {
-            planPreparation(plan);
-            planWorkloads(plan);
-            planContent(plan);
-            planRequested(plan, requested);
+            planTenant(plan, requested);
         }
         List<Obstacle> blockers = new ArrayList<>(new ProvisioningBlockers(plan).toApply());
         if (requested.position() == RequestedChanges.Position.ALONE) {
             new ProvisioningBlockers(plan).changeWithExpiredCa().ifPresent(blockers::add);
         }
-        if (requested.upgrade().isPresent()
-                && kind == PlanKind.APPLY
-                && !plan.changes().isEmpty()) {
-            String name = plan.spec().name();
-            blockers.add(
-                    new Obstacle(
-                            ErrorKind.BLOCKED,
-                            "tenant \"" + name + "\" is being upgraded",
-                            "call reconcile(\"" + name
-                                    + "\") to finish the upgrade, then apply the spec with the version that the tenant then runs"));
-        }
+        requested.upgrade().ifPresent(change -> blockers.addAll(change.blockers()));
         return plan.build(kind, blockers);
     }
 
+    private static void planExpiredCa(ClusterPlanBuilder plan, RequestedChanges requested) {
+        requested.upgrade().ifPresent(change -> plan.continueAt(change.running()));
+        requested.rotation().accept(plan);
+        requested
+                .upgrade()
+                .ifPresent(change -> change.first().andThen(change.rollouts()).accept(plan));
+    }
+
+    private void planTenant(ClusterPlanBuilder plan, RequestedChanges requested) {
+        Optional<VersionChange> upgrade = requested.upgrade();
+        planPreparation(plan);
+        upgrade.ifPresent(change -> {
+            plan.continueAt(change.running());
+            change.first().accept(plan);
+        });
+        certificates.plan(plan);
+        planWorkloads(plan, upgrade.filter(change -> change.position().replacesRoll()));
+        planContent(plan);
+        at(VersionChange.Position.WHEN_READY, upgrade)
+                .ifPresent(change -> change.rollouts().accept(plan));
+        planRequested(plan, requested);
+        at(VersionChange.Position.LAST, upgrade)
+                .ifPresent(change -> change.rollouts().accept(plan));
+    }
+
+    private static Optional<VersionChange> at(VersionChange.Position position, Optional<VersionChange> upgrade) {
+        return upgrade.filter(change -> change.position() == position);
+    }
+
     private void planPreparation(ClusterPlanBuilder plan) {
-        spec.plan(plan);
         Set<String> recorded = plan.ids();
         if (!plan.observed().hasAuthorities()) {
             plan.add(authorities.create(), "the tenant needs its own CAs", recorded);
         }
         plan.add(encryption.createKey(), plan.reasons().toCreateKey(), recorded);
         endpoint.plan(plan, recorded);
-        certificates.plan(plan);
     }
 
-    private void planWorkloads(ClusterPlanBuilder plan) {
-        if (plan.spec().dataStore().name().isPresent()) {
+    /** Adds the steps for the datastore and the replicas. The rollouts of {@code upgrade} replace the usual ones. */
+    private void planWorkloads(ClusterPlanBuilder plan, Optional<VersionChange> upgrade) {
+        Set<String> prepared = plan.ids();
+        boolean sharesDatastore = plan.spec().dataStore().name().isPresent();
+        List<ClusterObject> untouched = List.of();
+        if (sharesDatastore) {
             plan.add(dataStore.admit(), plan.reasons().toAdmit());
-            controlPlane.plan(plan, plan.ids(), List.of());
+        } else if (at(VersionChange.Position.INSTEAD_OF_BOTH_ROLLS, upgrade).isPresent()) {
+            etcd.planWithoutRoll(plan);
         } else {
-            Set<String> prepared = plan.ids();
-            List<ClusterObject> untouched = etcd.plan(plan);
-            // Only a new tenant starts both at once. Existing data is checked before an API server reads it.
-            boolean waits = EtcdPlanner.exists(plan) || plan.observed().hasServed();
-            controlPlane.plan(plan, waits ? plan.ids() : prepared, untouched);
+            untouched = etcd.plan(plan);
         }
-        if (!plan.isEmpty() || !plan.observed().bootstrapped()) {
-            plan.add(readiness.awaitRollout(), "of every replica");
+        if (upgrade.isPresent()) {
+            controlPlane.planAround(plan, upgrade.get().rollouts(), untouched);
+        } else {
+            // Only a new tenant starts etcd and its replicas at once. Existing data is checked before an API server
+            // reads it.
+            boolean waits = sharesDatastore
+                    || EtcdPlanner.exists(plan)
+                    || plan.observed().hasServed();
+            controlPlane.plan(plan, waits ? plan.ids() : prepared, untouched);
+            if (!plan.isEmpty() || !plan.observed().bootstrapped()) {
+                plan.add(readiness.awaitRollout(), "of every replica");
+            }
         }
         etcd.planAfterRollout(plan);
     }
@@ -98,7 +119,7 @@ public record ProvisioningPlanner(
         bootstrap.plan(plan);
         plan.add(quota.enforce(), plan.observed().content().stored());
         // Wait for an earlier rollout only after the repairs above, because that rollout may never finish.
-        if (plan.observed().unfinished() && !plan.has(StepIds.AWAIT_ROLLOUT)) {
+        if (plan.observed().unfinished() && !plan.hasAny(StepIds.AWAIT_ROLLOUT)) {
             plan.add(readiness.awaitRollout(), "an earlier rollout did not finish");
         }
         if (!plan.isEmpty()) {

@@ -13,6 +13,7 @@ import io.hcp.core.internal.cluster.rollout.ApiServers;
 import io.hcp.core.internal.cluster.rollout.Rollout;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
+import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.progress.StepActivity;
@@ -45,8 +46,7 @@ public record ReadinessSteps(
             boolean needsAllMembers = (!tenant.bootstrapped() && etcd.mayBootstrap(context))
                     || context.isPlanned(StepIds.START_DATASTORE)
                     || context.isPlanned(StepIds.ROLL_DATASTORE);
-            String versions = rollout.await(
-                    tenant, context.desired(), needsAllMembers ? StatefulSetView::isReady : StatefulSetView::hasQuorum);
+            String versions = await(context, needsAllMembers);
             // Unless the pods were just created, wait until they serve the latest certificates. This is needed even if
             // this plan issued none, because an earlier, interrupted operation may have done so.
             return context.isPlanned(StepIds.START_CONTROL_PLANE)
@@ -61,20 +61,23 @@ public record ReadinessSteps(
      */
     public ClusterStep awaitReplacement(boolean needsAllMembers) {
         return ClusterStep.of(StepIds.AWAIT_ROLLOUT, ClusterPlanBuilder.ROLLOUT, context -> {
-            TenantRecord tenant = context.record();
-            String versions = rollout.await(
-                    tenant, context.desired(), needsAllMembers ? StatefulSetView::isReady : StatefulSetView::hasQuorum);
-            String served = certificates.await(tenant.spec());
+            String versions = await(context, needsAllMembers);
+            String served = certificates.await(context.spec());
             awaitOldReplicas();
             return versions + "; " + served;
         });
+    }
+
+    private String await(StepContext context, boolean needsAllMembers) {
+        return rollout.await(
+                context, context.record(), needsAllMembers ? StatefulSetView::isReady : StatefulSetView::hasQuorum);
     }
 
     /**
      * Waits until the terminating replicas are gone. A Deployment's status ignores terminating pods, but they still
      * serve requests and encrypt data with the old keys.
      */
-    void awaitOldReplicas() {
+    private void awaitOldReplicas() {
         for (ClusterObject pod : apiServers.workloads().terminatingReplicas()) {
             StepActivity.show("waiting for pod " + pod.name() + " to terminate");
             if (!apiServers.workloads().objects().awaitEnd(pod, ENDING)) {

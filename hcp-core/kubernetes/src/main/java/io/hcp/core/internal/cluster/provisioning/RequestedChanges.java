@@ -5,13 +5,13 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The key rotation and the Kubernetes upgrade that a user has requested separately from the spec. Each adds its own
+ * The key rotation and the change of the Kubernetes version that are pending for a tenant. Each adds its own
  * steps to the plan.
  *
  * @param position where the steps of the rotation go
  */
 public record RequestedChanges(
-        Consumer<ClusterPlanBuilder> rotation, Position position, Optional<Consumer<ClusterPlanBuilder>> upgrade) {
+        Consumer<ClusterPlanBuilder> rotation, Position position, Optional<VersionChange> upgrade) {
     public static final RequestedChanges NONE = new RequestedChanges(plan -> {}, Position.LAST, Optional.empty());
 
     /** The position of a rotation's steps in the plan. */
@@ -23,7 +23,7 @@ public record RequestedChanges(
         ALONE
     }
 
-    public RequestedChanges withUpgrade(Optional<Consumer<ClusterPlanBuilder>> planner) {
-        return new RequestedChanges(rotation, position, planner);
+    public RequestedChanges withUpgrade(Optional<VersionChange> change) {
+        return new RequestedChanges(rotation, position, change);
     }
 }

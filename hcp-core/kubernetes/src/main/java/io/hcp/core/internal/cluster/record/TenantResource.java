@@ -402,12 +402,12 @@ public record TenantResource(ClusterObject object) {
     }
 
     /**
-     * Returns the tenant's spec and internal state if the tenant has ever served clients and has an address. The
+     * Returns the tenant's spec, with the version that runs, and its internal state if the tenant has ever served clients and has an address. The
      * address is missing if a user has removed it from the spec to get a new address.
      */
     public Optional<TenantRecord> servedRecord() {
         return isBootstrapped()
-                ? Optional.of(record())
+                ? Optional.of(RunningVersion.withoutUpgrade(this))
                         .filter(record ->
                                 record.spec().networkProfile().address().isPresent())
                 : Optional.empty();

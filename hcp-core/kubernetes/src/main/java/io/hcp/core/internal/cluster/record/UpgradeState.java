@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The current or last upgrade of a tenant, stored in an annotation on its custom resource. No I/O.
@@ -18,25 +19,31 @@ import java.util.Optional;
  * @param reached the version at which every replica has passed its check, and to which a failure rolls back
  * @param remaining the versions still to apply; the first equals {@code reached} while etcd and add-ons catch up with
  *     the replicas
- * @param tried whether the images and the capacity were tested
+ * @param tried false until the images and the capacity were tested for a requested upgrade
  * @param problem why the upgrade is being rolled back, or has stopped
+ * @param inSpec whether the spec names the target version, and stays as its author wrote it. Otherwise the upgrade
+ *     writes each version to the spec
+ * @param failed the releases whose replicas have failed on this tenant
  */
 public record UpgradeState(
         Optional<String> request,
         KubernetesVersion reached,
         List<KubernetesVersion> remaining,
         boolean tried,
-        Optional<String> problem) {
+        Optional<String> problem,
+        boolean inSpec,
+        List<KubernetesVersion> failed) {
     public static final String ANNOTATION = "hcp.io/upgrade";
 
     public UpgradeState {
         remaining = List.copyOf(remaining);
+        failed = failed.stream()
+                .filter(version -> version.compareTo(reached) > 0)
+                .distinct()
+                .toList();
     }
 
-    /**
-     * Reads the state from a custom resource. The upgrade counts as ended if a user has set the spec to another
-     * version.
-     */
+    /** Reads the state from a custom resource, adjusted to the version in its spec. */
     public static Optional<UpgradeState> of(ClusterObject tenant) {
         Optional<String> text = tenant.annotation(ANNOTATION);
         if (text.isEmpty()) {
@@ -47,11 +54,11 @@ public record UpgradeState(
             return Optional.of(new UpgradeState(
                             tree.text("request"),
                             KubernetesVersion.parse(tree.text("reached").orElse("")),
-                            tree.texts("remaining").stream()
-                                    .map(KubernetesVersion::parse)
-                                    .toList(),
+                            versions(tree, "remaining"),
                             Boolean.TRUE.equals(tree.tree().get("tried")),
-                            tree.text("problem"))
+                            tree.text("problem"),
+                            Boolean.TRUE.equals(tree.tree().get("inSpec")),
+                            versions(tree, "failed"))
                     .at(KubernetesVersion.parse(
                             tenant.text("spec", "kubernetes", "version").orElse(""))));
         } catch (InvalidSpecException e) {
@@ -59,11 +66,38 @@ public record UpgradeState(
         }
     }
 
-    private UpgradeState at(KubernetesVersion specVersion) {
-        return !isInProgress() || specVersion.equals(reached) || specVersion.equals(remaining.get(0))
-                ? this
-                : failing("spec.kubernetes.version was changed to " + specVersion)
-                        .ended();
+    /** Like {@link #of}, but empty unless the upgrade is in progress. */
+    public static Optional<UpgradeState> inProgress(ClusterObject tenant) {
+        return of(tenant).filter(UpgradeState::isInProgress);
+    }
+
+    private static List<KubernetesVersion> versions(ClusterObject tree, String field) {
+        return tree.texts(field).stream().map(KubernetesVersion::parse).toList();
+    }
+
+    /**
+     * Returns the state for a spec with this version. If a user has chosen another version than the upgrade expects,
+     * that version becomes the target, and a failure still rolls back to {@link #reached}.
+     */
+    public UpgradeState at(KubernetesVersion specVersion) {
+        if (!isInProgress() || expects(specVersion)) {
+            return this;
+        }
+        List<KubernetesVersion> path = Stream.concat(
+                        remaining.stream()
+                                .filter(version -> version.equals(reached) || version.minor() < specVersion.minor()),
+                        Stream.of(specVersion).filter(version -> version.compareTo(reached) > 0))
+                .toList();
+        return specVersion.compareTo(reached) < 0 || path.isEmpty()
+                ? stopped("spec.kubernetes.version was changed to " + specVersion)
+                : new UpgradeState(request, reached, path, true, Optional.empty(), true, failed);
+    }
+
+    private boolean expects(KubernetesVersion specVersion) {
+        if (specVersion.equals(reached) && (!inSpec || isRollingBack())) {
+            return true;
+        }
+        return specVersion.equals(inSpec ? target() : next());
     }
 
     /** Returns a copy of the custom resource that is annotated with this state. */
@@ -71,44 +105,83 @@ public record UpgradeState(
         Map<String, Object> tree = new LinkedHashMap<>();
         request.ifPresent(object -> tree.put("request", object));
         tree.put("reached", reached.toString());
-        tree.put(
-                "remaining", remaining.stream().map(KubernetesVersion::toString).toList());
+        tree.put("remaining", texts(remaining));
         tree.put("tried", tried);
         problem.ifPresent(text -> tree.put("problem", text));
-        return tenant.with(JsonText.write(tree), "metadata", "annotations", ANNOTATION);
+        if (inSpec) {
+            tree.put("inSpec", true);
+        }
+        if (!failed.isEmpty()) {
+            tree.put("failed", texts(failed));
+        }
+        return tenant.withAnnotation(ANNOTATION, JsonText.write(tree));
+    }
+
+    private static List<String> texts(List<KubernetesVersion> versions) {
+        return versions.stream().map(KubernetesVersion::toString).toList();
     }
 
     public boolean isInProgress() {
         return !remaining.isEmpty();
     }
 
+    public boolean isRollingBack() {
+        return isInProgress() && problem.isPresent();
+    }
+
+    /** Returns the version that is rolled out next. The upgrade must be in progress. */
+    public KubernetesVersion next() {
+        return remaining.get(0);
+    }
+
+    /** Returns the version that is rolled out last. The upgrade must be in progress. */
+    public KubernetesVersion target() {
+        return remaining.get(remaining.size() - 1);
+    }
+
+    /** Returns a copy that starts again along this path. Its releases no longer count as failed. */
+    public UpgradeState along(List<KubernetesVersion> path) {
+        return new UpgradeState(
+                request,
+                reached,
+                path,
+                tried,
+                Optional.empty(),
+                inSpec,
+                failed.stream().filter(version -> !path.contains(version)).toList());
+    }
+
     /** Returns a copy that records that the images and the capacity were tested. */
     public UpgradeState asTried() {
-        return new UpgradeState(request, reached, remaining, true, problem);
+        return new UpgradeState(request, reached, remaining, true, problem, inSpec, failed);
     }
 
     /** Returns a copy that records that every replica runs the next version. */
     public UpgradeState withReplicasUpgraded() {
-        return new UpgradeState(request, remaining.get(0), remaining, tried, Optional.empty());
+        return new UpgradeState(request, next(), remaining, tried, Optional.empty(), inSpec, failed);
     }
 
     /** Returns a copy with the reached version removed from {@code remaining}. */
     public UpgradeState advanced() {
-        return new UpgradeState(
-                request,
-                reached,
-                remaining.stream().filter(version -> !version.equals(reached)).toList(),
-                tried,
-                problem);
+        List<KubernetesVersion> later =
+                remaining.stream().filter(version -> !version.equals(reached)).toList();
+        return new UpgradeState(request, reached, later, tried, problem, inSpec, failed);
     }
 
-    /** Returns a copy that is marked for rollback. */
-    public UpgradeState failing(String why) {
-        return new UpgradeState(request, reached, remaining, tried, Optional.of(why));
+    /** Returns a copy that is marked for rollback, and in which the next release counts as failed. */
+    public UpgradeState rollingBack(String why) {
+        List<KubernetesVersion> all =
+                Stream.concat(failed.stream(), Stream.of(next())).toList();
+        return new UpgradeState(request, reached, remaining, tried, Optional.of(why), inSpec, all);
+    }
+
+    /** Returns a copy that has ended before any replica was replaced. */
+    public UpgradeState stopped(String why) {
+        return new UpgradeState(request, reached, List.of(), tried, Optional.of(why), inSpec, failed);
     }
 
     /** Returns a copy with no remaining versions. */
     public UpgradeState ended() {
-        return new UpgradeState(request, reached, List.of(), tried, problem);
+        return new UpgradeState(request, reached, List.of(), tried, problem, inSpec, failed);
     }
 }

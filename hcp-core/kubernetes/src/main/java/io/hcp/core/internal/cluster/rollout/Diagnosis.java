@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /** Determines from the state of pods why they are not ready. No I/O. */
 public final class Diagnosis {
     /** The condition reason that is reported when a pod cannot be scheduled. */
-    static final String NOT_SCHEDULED = "PodNotScheduled";
+    public static final String NOT_SCHEDULED = "PodNotScheduled";
 
     /** The condition reason that is reported when the API server refuses to create the pods. */
     static final String NOT_CREATED = "PodsNotCreated";

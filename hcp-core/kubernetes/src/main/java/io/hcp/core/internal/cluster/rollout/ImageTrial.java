@@ -113,6 +113,15 @@ public record ImageTrial(
             trial.pullForMembers(later);
         }
     }
+    /** Pulls the images that the replicas and the etcd members lack for the context's Kubernetes version. */
+    public void beforeVersionChange(StepContext context) {
+        Trial trial = new Trial(context);
+        trial.pullForReplicas(context.objects());
+        if (PodTopology.members(context.spec()) > 0) {
+            trial.pullForMembers(context.objects());
+        }
+    }
+
     /** Deletes the Deployment of the trial pod if it exists, even if an earlier, interrupted operation created it. */
     public void clean(Lease lease) {
         cache.get(Kind.DEPLOYMENT, ImageTrialObject.name(workloads.names()))

@@ -9,6 +9,7 @@ import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.OutageTolerance;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
+import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
@@ -48,7 +49,8 @@ public record Rollout(
      * @param etcdIsDone tests whether etcd is ready enough to continue. If it requires only a quorum, replicas can be
      *     replaced while the node of one member is down
      */
-    public String await(TenantRecord tenant, DesiredObjects desired, Predicate<StatefulSetView> etcdIsDone) {
+    public String await(StepContext context, TenantRecord tenant, Predicate<StatefulSetView> etcdIsDone) {
+        DesiredObjects desired = context.desired(tenant);
         long deadline = watch.deadline();
         desired.statefulSet().ifPresent(set -> watch.awaitEtcd(set, etcdIsDone, deadline));
         DeploymentView deployment = watch.awaitDeployment(desired, DeploymentView::isRolledOut, deadline);

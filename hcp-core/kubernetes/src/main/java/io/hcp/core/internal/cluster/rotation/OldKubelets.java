@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.rotation;
 
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
+import io.hcp.core.internal.cluster.view.KubeletVersion;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.time.Poller;
 import io.hcp.core.internal.time.Time;
@@ -11,8 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -21,7 +20,6 @@ import java.util.stream.Collectors;
  */
 final class OldKubelets {
     private static final int FIRST_UNAFFECTED_MINOR = 35;
-    private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,3})\\b.*");
 
     /** How long a restarted kubelet may take to report its pods as not ready. */
     private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
@@ -31,16 +29,9 @@ final class OldKubelets {
 
     private OldKubelets() {}
 
-    /** Returns the names of the nodes with such a kubelet. */
+    /** Returns the names of the nodes whose kubelet is older than 1.35. */
     static Set<String> names(TenantConnection api) {
-        return select(
-                api,
-                "/api/v1/nodes",
-                node -> {
-                    Matcher minor = MINOR.matcher(Models.text(node, "status", "nodeInfo", "kubeletVersion"));
-                    return minor.matches() && Integer.parseInt(minor.group(1)) < FIRST_UNAFFECTED_MINOR;
-                },
-                "name");
+        return select(api, "/api/v1/nodes", node -> KubeletVersion.isBefore(node, FIRST_UNAFFECTED_MINOR), "name");
     }
 
     /** Returns the uids of the pods on a node that are ready. */

@@ -5,8 +5,8 @@ import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.RotationStage;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
-import io.hcp.core.internal.cluster.provisioning.KeyRolloutSteps;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
+import io.hcp.core.internal.cluster.provisioning.RolloutSteps;
 import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -31,7 +31,7 @@ public record RotationPlanner(
         ObjectCache cache,
         CertificateStore certificates,
         RotationSteps steps,
-        KeyRolloutSteps rollouts) {
+        RolloutSteps rollouts) {
     /**
      * The longest time that an operation waits until the old keys may be withdrawn. If more time remains, the
      * withdrawal is left to a later operation.

@@ -19,6 +19,8 @@ import io.hcp.core.internal.cluster.provisioning.ProvisioningPlanner;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.KeyProgress;
+import io.hcp.core.internal.cluster.record.RunningVersion;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.StoredTenant;
@@ -161,7 +163,8 @@ public record RestorePlanner(
                                 .equals(head.tenant().spec().tenantId())))
                 .ifPresent(record -> restoration.requireFits(record, keys(record, head)));
         requireGenerations(stored.secrets(), head);
-        TenantControlPlane spec = restoration.targetSpec(reader.names().tenant(), known);
+        TenantControlPlane spec = restoration.targetSpec(
+                reader.names().tenant(), known.map(record -> withoutUpgrade(record, stored, head)));
         if (known.isPresent()) {
             return spec;
         }
@@ -173,6 +176,22 @@ public record RestorePlanner(
                 : spec.withNetworkProfile(
                         network -> network.address(Optional.empty()).hostname(Optional.empty()));
     }
+    /**
+     * Drops a version that the spec asks for but the tenant does not run yet, because a restore would start it without
+     * any check. It stays if the snapshot needs it, or if a requested upgrade has written it.
+     */
+    private static TenantRecord withoutUpgrade(TenantRecord record, StoredTenant stored, SnapshotHead head) {
+        int needed = head.tenant().servedSpec().kubernetesVersion().minor();
+        return stored.resource()
+                .filter(tenant ->
+                        UpgradeState.inProgress(tenant.object()).stream().allMatch(UpgradeState::inSpec))
+                .flatMap(RunningVersion::of)
+                .filter(running ->
+                        running.compareTo(record.spec().kubernetesVersion()) < 0 && running.minor() >= needed)
+                .map(running -> record.withSpec(RunningVersion.specAt(record.spec(), running)))
+                .orElse(record);
+    }
+
     /**
      * Returns the tenant's key files. If the Secret of a key that a rotation withdrew no longer exists, that key is
      * taken from the snapshot.

@@ -79,9 +79,7 @@ public final class Schedules {
                             .flatMap(RecordAnnotation::restoring)
                             .isPresent()
                     || (phase.equals("Progressing")
-                            && UpgradeState.of(object)
-                                    .filter(UpgradeState::isInProgress)
-                                    .isPresent());
+                            && UpgradeState.inProgress(object).isPresent());
         }
     }
 

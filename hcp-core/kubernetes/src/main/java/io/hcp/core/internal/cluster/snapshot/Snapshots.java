@@ -13,9 +13,9 @@ import io.hcp.core.internal.cluster.deletion.LastSnapshot;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
+import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.LastSpec;
@@ -122,23 +122,13 @@ public record Snapshots(
         TenantResource read = resource.require();
         cache.readSecrets(); // Their data record may correct the custom resource.
         TenantResource tenantResource = withAppliedSpec(resource.known().orElse(read));
-        TenantRecord tenant = view.apply(withCommittedVersion(tenantResource));
+        TenantRecord tenant = view.apply(RunningVersion.withoutUpgrade(tenantResource));
         if (tenant.deleting()
                 && tenant.leavesSnapshot()
                 && LastSnapshot.existing(tenantResource).isEmpty()) {
             return tenant.asKept(); // None of the tenant's data has been deleted yet.
         }
         return SnapshotHead.requireWhole(hasServedFromOwnEtcd(tenant) ? tenant.asBootstrapped() : tenant);
-    }
-
-    /** Returns the tenant's state with the version that an unfinished upgrade would roll back to. */
-    private static TenantRecord withCommittedVersion(TenantResource resource) {
-        TenantRecord tenant = resource.record();
-        return UpgradeState.of(resource.object())
-                .filter(UpgradeState::isInProgress)
-                .map(upgrade -> tenant.withSpec(tenant.spec().withKubernetesVersion(upgrade.reached()))
-                        .asServed())
-                .orElse(tenant);
     }
 
     /**

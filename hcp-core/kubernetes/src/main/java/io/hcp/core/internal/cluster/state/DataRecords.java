@@ -2,17 +2,15 @@ package io.hcp.core.internal.cluster.state;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.KeyProgress;
-import io.hcp.core.internal.cluster.record.RecordAnnotation;
+import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.pki.Authority;
@@ -98,19 +96,11 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                     KeyProgress needed = neededKeys(known, secrets);
                     DataRecord next = known.withEncryption(state.encryption())
                             .withKeys(present.isAfter(needed) ? present : needed);
-                    return committedVersion(tenant, state)
+                    return RunningVersion.committed(tenant)
                             .filter(version -> state.restoring().isEmpty() && !known.needsNewerThan(version))
                             .map(next::withVersion)
                             .orElse(next);
                 });
-    }
-
-    /** Returns the newest version that has run, unless an upgrade may still roll it back. */
-    public static Optional<KubernetesVersion> committedVersion(TenantResource tenant, RecordAnnotation state) {
-        return UpgradeState.of(tenant.object())
-                .filter(UpgradeState::isInProgress)
-                .map(UpgradeState::reached)
-                .or(state::servedVersion);
     }
 
     /**

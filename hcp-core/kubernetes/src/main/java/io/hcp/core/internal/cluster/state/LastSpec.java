@@ -7,6 +7,9 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.api.progress.OperationState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.ReconciledSpec;
+import io.hcp.core.internal.cluster.record.RunningVersion;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.gateway.JournalEntry;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import java.util.Map;
@@ -74,5 +77,20 @@ public final class LastSpec {
         return noted(object, new StatusView(object).journal())
                 .filter(object.object("spec")::equals)
                 .isPresent();
+    }
+
+    /**
+     * Returns the spec of a custom resource with the version that runs, unless an upgrade is in progress. So a tenant
+     * whose latest spec was rejected finishes or rolls back an upgrade, but does not start one.
+     */
+    static Map<String, Object> withoutNewUpgrade(ClusterObject object) {
+        TenantResource tenant = new TenantResource(object);
+        return tenant.recordIfIntact()
+                .filter(record -> UpgradeState.inProgress(object).isEmpty())
+                .flatMap(record ->
+                        Optional.of(RunningVersion.withoutUpgrade(tenant)).filter(running -> !running.equals(record)))
+                .map(running -> TenantResource.with(object, running))
+                .orElse(object)
+                .object("spec");
     }
 }

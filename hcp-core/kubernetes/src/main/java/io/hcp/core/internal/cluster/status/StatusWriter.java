@@ -39,6 +39,16 @@ public record StatusWriter(TenantResourceClient resource, Events events, Time ti
         }
     }
 
+    /** Publishes a warning event for the tenant. */
+    public void warn(Lease lease, String reason, String message) {
+        resource.known()
+                .ifPresent(tenant -> events.publish(
+                        lease,
+                        tenant.object(),
+                        List.of(new StatusEvents.StatusEvent(true, reason, message)),
+                        time.instant()));
+    }
+
     public void removeCondition(Lease lease, String type) {
         if (resource.condition(type).isPresent()) {
             editWithEvents(

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.step;
 
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.FieldChange;
 import io.hcp.api.plan.Obstacle;
@@ -14,6 +15,7 @@ import io.hcp.core.internal.step.StepPlanBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Builds a plan. Holds the desired and the observed state, and collects the steps that each planner adds. */
 public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
@@ -25,6 +27,7 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
     private final TenantControlPlane spec;
     private final Optional<DesiredObjects> desired;
     private final ObservedClusterTenant observed;
+    private Optional<KubernetesVersion> version = Optional.empty();
 
     /**
      * Creates a builder without steps. {@code desired} is empty until the tenant has an address, because its objects
@@ -40,6 +43,26 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
 
     public TenantControlPlane spec() {
         return spec;
+    }
+
+    /** Makes the steps that are added from now on run with this Kubernetes version in place of the spec's. */
+    public void continueAt(KubernetesVersion next) {
+        version = Optional.of(next);
+    }
+
+    /** Returns the Kubernetes version with which the next step runs. */
+    public KubernetesVersion version() {
+        return version.orElse(spec.kubernetesVersion());
+    }
+
+    @Override
+    public void add(ClusterStep step, String reason, Set<String> after) {
+        super.add(version.map(step::at).orElse(step), reason, after);
+    }
+
+    /** Like {@link #has}, but also finds a step that occurs several times, with {@link ClusterStep#qualified} ids. */
+    public boolean hasAny(String id) {
+        return has(id) || ids().stream().anyMatch(other -> other.startsWith(id + " ("));
     }
 
     public Optional<DesiredObjects> desired() {
@@ -84,7 +107,6 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
             case NONE -> Duration.ZERO;
             case UNTIL_ROLLOUT -> ROLLOUT;
             case MEMBERS_IN_TURN -> singleMember ? expected(step) : Duration.ZERO;
-            case ONE_ETCD_ROLL -> singleMember ? ETCD_ROLL : Duration.ZERO;
         };
     }
 }

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.step;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.step.Step;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,12 +27,7 @@ public record ClusterStep(
          * The step takes down the etcd members one at a time. This causes API downtime only if etcd has a single
          * member.
          */
-        MEMBERS_IN_TURN,
-        /**
-         * Like {@link #MEMBERS_IN_TURN}, but the etcd restart is only one part of a longer step, so the downtime is
-         * shorter than the step.
-         */
-        ONE_ETCD_ROLL
+        MEMBERS_IN_TURN
     }
     /** Returns an ordinary step, which applies the spec that the plan was made for. */
     public static ClusterStep of(String id, Duration typicalDuration, Function<StepContext, String> action) {
@@ -41,8 +37,7 @@ public record ClusterStep(
         });
     }
     /**
-     * Returns a step that may store a different spec than the plan was made for, such as an intermediate version of an
-     * upgrade. Such a step runs nested plans.
+     * Returns a step that may write another Kubernetes version to the spec. It must then call {@link StepContext#announceSpec}.
      */
     public static ClusterStep changingSpec(String id, Duration typicalDuration, Function<StepContext, String> action) {
         return new ClusterStep(id, typicalDuration, Optional.empty(), Downtime.NONE, action);
@@ -59,6 +54,12 @@ public record ClusterStep(
     /** Returns a copy with a longer id, for a step that occurs several times in one plan. */
     public ClusterStep qualified(String occasion) {
         return new ClusterStep(id + " (" + occasion + ")", typicalDuration, irreversible, downtime, action);
+    }
+
+    /** Returns a copy that runs with this Kubernetes version in place of the spec's. */
+    ClusterStep at(KubernetesVersion version) {
+        return new ClusterStep(
+                id, typicalDuration, irreversible, downtime, context -> action.apply(context.at(version)));
     }
 
     public ClusterStep with(Downtime expected) {

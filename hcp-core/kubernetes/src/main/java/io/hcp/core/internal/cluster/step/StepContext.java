@@ -3,10 +3,12 @@ package io.hcp.core.internal.cluster.step;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.plan.StepIds;
+import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.cluster.state.ServerSideApply;
@@ -18,6 +20,7 @@ import io.hcp.core.internal.spec.AssignedEndpoint;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -29,6 +32,7 @@ public final class StepContext {
     private final Factory tenant;
     private final Lease lease;
     private final StepPlan<ClusterStep> plan;
+    private final Optional<KubernetesVersion> version;
 
     /** Creates the step contexts for one tenant. */
     public static final class Factory {
@@ -52,18 +56,22 @@ public final class StepContext {
         }
 
         public StepContext create(Lease lease, StepPlan<ClusterStep> plan) {
-            return new StepContext(this, lease, plan);
+            return new StepContext(this, lease, plan, Optional.empty());
         }
     }
 
-    private StepContext(Factory tenant, Lease lease, StepPlan<ClusterStep> plan) {
+    private StepContext(Factory tenant, Lease lease, StepPlan<ClusterStep> plan, Optional<KubernetesVersion> version) {
+        this.version = version;
         this.tenant = tenant;
         this.lease = lease;
         this.plan = plan;
     }
-    /** Returns the context for a nested plan, which the current step executes under the same lease. */
-    public StepContext nested(StepPlan<ClusterStep> inner) {
-        return tenant.create(lease, inner);
+    /**
+     * Returns a context that reads and renders the spec with another Kubernetes version. The stored spec may have that
+     * version or the planned one, and {@link #editRecord} does not change it.
+     */
+    public StepContext at(KubernetesVersion other) {
+        return new StepContext(tenant, lease, plan, Optional.of(other));
     }
 
     public Lease lease() {
@@ -87,18 +95,28 @@ public final class StepContext {
     }
     /** Returns the tenant's stored spec and state. */
     public TenantRecord record() {
-        return requirePlanned(tenant.resource.record());
+        return view(tenant.resource.record());
     }
 
     public void editRecord(UnaryOperator<TenantRecord> change) {
-        tenant.resource.editRecord(lease, record -> change.apply(requirePlanned(record)));
+        tenant.resource.editRecord(lease, stored -> {
+            TenantRecord changed = change.apply(view(stored));
+            return version.isPresent() ? changed.withSpec(stored.spec()) : changed;
+        });
     }
 
-    private TenantRecord requirePlanned(TenantRecord stored) {
-        if (!AssignedEndpoint.isSame(stored.spec(), plannedSpec())) {
+    private TenantRecord view(TenantRecord stored) {
+        if (!AssignedEndpoint.isSame(stored.spec(), expectedSpec(stored))) {
             throw changedMeanwhile();
         }
-        return stored;
+        return version.map(other -> stored.withSpec(RunningVersion.specAt(stored.spec(), other)))
+                .orElse(stored);
+    }
+
+    private TenantControlPlane expectedSpec(TenantRecord stored) {
+        return version.filter(stored.spec().kubernetesVersion()::equals)
+                .map(plannedSpec()::withKubernetesVersion)
+                .orElse(plannedSpec());
     }
     /** Returns the error to throw if the tenant was changed concurrently. The engine reacts by making a new plan. */
     public HcpException changedMeanwhile() {
@@ -146,7 +164,8 @@ public final class StepContext {
         return objects.stream().map(ClusterObject::id).collect(Collectors.joining(", "));
     }
 
-    void announceSpec() {
-        tenant.journal.executing(plannedSpec());
+    /** Reports to the journal which spec the operation applies. */
+    public void announceSpec() {
+        tenant.journal.executing(version.isPresent() ? expectedSpec(tenant.resource.record()) : plannedSpec());
     }
 }

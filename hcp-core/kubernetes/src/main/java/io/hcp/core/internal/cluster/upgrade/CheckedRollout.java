@@ -50,12 +50,12 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
      * Runs the rollout. Throws with kind {@code COMPONENT_FAILED} if a new replica fails; the remaining old replicas
      * keep serving.
      */
-    void run(StepContext context) {
-        DesiredObjects desired = context.desired(context.nextRollout());
+    String run(StepContext context) {
+        DesiredObjects desired = context.desired();
         DeploymentView released = new DeploymentView(desired.deployment());
         ClusterObject held = released.object().with(HOLD_SECONDS, "spec", "minReadySeconds");
         Set<String> checked = new HashSet<>();
-        context.apply(held);
+        context.applyAll(desired.withDeployment(held).controlPlane());
         while (checked.size() < released.replicas()) {
             List<String> updated = replicas().stream()
                     .filter(pod -> digest(pod).equals(digest(released.template())))
@@ -76,6 +76,9 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
             }
         }
         context.apply(released.object());
+        watch.awaitDeployment(desired, DeploymentView::isRolledOut, time.nanoTime() + LIMIT.toNanos());
+        return checked.size() + " replicas have passed, and pod " + new LeaderCheck(time, apiServers).await()
+                + " runs the controllers";
     }
 
     private static Optional<String> digest(PodView pod) {
@@ -105,7 +108,11 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
             StepActivity.show(
                     wrong.map(Finding::problem).orElse("pod " + name + " is ready; checking that it stays healthy"));
             lastWrong = wrong.isPresent() ? time.nanoTime() : lastWrong;
-            lastWithoutCause = cause.isEmpty() ? time.nanoTime() : lastWithoutCause;
+            // A cluster autoscaler may need minutes to add a node, so a pod that is not scheduled gets the full limit.
+            lastWithoutCause = cause.filter(found -> !found.reason().equals(Diagnosis.NOT_SCHEDULED))
+                            .isEmpty()
+                    ? time.nanoTime()
+                    : lastWithoutCause;
             if (wrong.isPresent()
                     && (lastWrong - begun > LIMIT.toNanos() || lastWrong - lastWithoutCause > FAULT_GRACE.toNanos())) {
                 throw new HcpException(

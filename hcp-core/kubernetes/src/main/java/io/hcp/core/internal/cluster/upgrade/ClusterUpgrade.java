@@ -13,6 +13,7 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
+import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rotation.RotationState;
@@ -54,7 +55,7 @@ public record ClusterUpgrade(
                         found,
                         RequestedChanges.NONE.withUpgrade(Optional.of(state)
                                 .filter(UpgradeState::isInProgress)
-                                .map(planner::of)))
+                                .map(open -> planner.of(PendingUpgrade.recorded(open), found))))
                 .plan();
         List<Obstacle> obstacles = new ArrayList<>(plan.obstacles());
         if (obstacles.isEmpty() && running.isEmpty() && state.isInProgress()) {
@@ -81,11 +82,12 @@ public record ClusterUpgrade(
         if (!new StatusView(resource.object())
                         .version()
                         .equals(Optional.of(state.reached().toString()))
-                || !resource.record().servedSpec().equals(resource.spec())) {
+                || !(state.inSpec() || resource.record().servedSpec().equals(resource.spec()))) {
             return List.of(new Obstacle(
                     ErrorKind.BLOCKED,
-                    "tenant \"%s\" does not run version %s from its spec yet".formatted(name, state.reached()),
-                    "reconcile it, then upgrade"));
+                    "tenant \"%s\" does not run version %s from its spec yet"
+                            .formatted(name, resource.spec().kubernetesVersion()),
+                    "reconcile it, or set its spec to version " + state.reached() + "; then upgrade"));
         }
         return Stream.concat(
                         UpgradePreflight.ofSpec(resource.spec(), state.remaining()).stream(),
@@ -119,14 +121,19 @@ public record ClusterUpgrade(
     }
 
     private static UpgradeState fresh(TenantResource resource, Upgrade upgrade, Optional<String> request) {
-        KubernetesVersion present = resource.spec().kubernetesVersion();
-        return new UpgradeState(request, present, UpgradePath.of(present, upgrade), false, Optional.empty());
+        KubernetesVersion present =
+                RunningVersion.withoutUpgrade(resource).spec().kubernetesVersion();
+        boolean inSpec = resource.spec().kubernetesVersion().equals(upgrade.version());
+        List<KubernetesVersion> failed =
+                UpgradeState.of(resource.object()).map(UpgradeState::failed).orElse(List.of());
+        return new UpgradeState(request, present, List.of(), false, Optional.empty(), inSpec, failed)
+                .along(UpgradePath.of(present, upgrade));
     }
 
     /** Returns the upgrade in progress. Throws if it targets a different version. */
     private Optional<UpgradeState> underWay(TenantResource resource, Upgrade upgrade) {
-        Optional<UpgradeState> running = UpgradeState.of(resource.object()).filter(UpgradeState::isInProgress);
-        running.map(state -> state.remaining().get(state.remaining().size() - 1))
+        Optional<UpgradeState> running = UpgradeState.inProgress(resource.object());
+        running.map(UpgradeState::target)
                 .filter(last -> !last.equals(upgrade.version()))
                 .ifPresent(last -> {
                     throw new HcpException(
@@ -145,7 +152,7 @@ public record ClusterUpgrade(
     }
 
     /**
-     * Marks the upgrade as ended in the custom resource if a user has set a different version in the spec. Otherwise a
+     * Marks the upgrade as ended in the custom resource if a user has taken its version out of the spec. Otherwise a
      * later edit of the version could resume the upgrade.
      */
     public void recordEnd(Lease lease) {

@@ -5,10 +5,12 @@ import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.Upgrade;
+import io.hcp.core.internal.catalog.Release;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Computes the versions that an upgrade passes through. No I/O. */
@@ -72,5 +74,9 @@ public final class UpgradePath {
                         "list at most one release of each minor version before " + to.minorVersion()));
             }
         }
+    }
+
+    static Optional<String> etcdOf(KubernetesVersion version) {
+        return ReleaseCatalog.bundled().find(version).map(Release::etcdVersion);
     }
 }

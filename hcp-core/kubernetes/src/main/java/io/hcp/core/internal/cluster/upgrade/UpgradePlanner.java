@@ -1,62 +1,134 @@
 package io.hcp.core.internal.cluster.upgrade;
 
 import io.hcp.api.model.KubernetesVersion;
-import io.hcp.api.plan.PlanKind;
-import io.hcp.core.internal.catalog.Release;
-import io.hcp.core.internal.catalog.ReleaseCatalog;
+import io.hcp.api.plan.Obstacle;
+import io.hcp.api.plan.Plan;
+import io.hcp.core.internal.cluster.provisioning.RolloutSteps;
+import io.hcp.core.internal.cluster.provisioning.VersionChange;
+import io.hcp.core.internal.cluster.provisioning.VersionChange.Position;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
-import io.hcp.core.internal.cluster.step.ClusterStep.Downtime;
-import java.util.Optional;
-import java.util.function.Consumer;
+import io.hcp.core.internal.cluster.upgrade.PendingUpgrade.Start;
+import io.hcp.core.internal.spec.TenantRecord;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/** Plans the steps of a staged upgrade. Sends no request. */
-public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps) {
-    /**
-     * Returns a function that adds the steps of the upgrade in progress to a plan, or empty if there are none to add.
-     * Between two rollouts of the upgrade, an {@code apply} call or a key revocation takes priority, and the result is
-     * empty.
-     */
-    public Optional<Consumer<ClusterPlanBuilder>> pending(PlanKind kind, StoredTenant stored) {
-        return stored.resource()
-                .filter(any -> stored.secrets().hasAuthorities())
-                .flatMap(tenant -> UpgradeState.of(tenant.object())
-                        .filter(state ->
-                                state.isInProgress() && resource.refusal().isEmpty())
-                        .filter(state -> !yields(kind, stored)
-                                || !state.reached().equals(tenant.spec().kubernetesVersion())))
-                .map(this::of);
+/** Plans the steps of an upgrade, or of its rollback. Sends no request. */
+public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, RolloutSteps rollouts) {
+    VersionChange of(PendingUpgrade upgrade, StoredTenant stored) {
+        UpgradeState state = upgrade.state();
+        Position position = position(state, stored);
+        List<Obstacle> blockers = upgrade.findings().blockers();
+        if (state.isRollingBack()) {
+            return new VersionChange(
+                    state.reached(),
+                    plan -> plan.add(
+                            steps.revert(state),
+                            "the upgrade to " + state.next() + " has failed: "
+                                    + state.problem().orElseThrow()),
+                    plan -> plan.add(steps.endRollback(state), "the release is not tried again until the user asks"),
+                    isRevoking(stored) ? Position.LAST : Position.WHEN_READY,
+                    blockers);
+        }
+        if (position == Position.LAST && !blockers.isEmpty()) {
+            return new VersionChange(
+                    state.reached(),
+                    plan -> {},
+                    plan -> plan.add(
+                            steps.refuse(blockers.get(0)), blockers.get(0).problem()),
+                    position,
+                    List.of());
+        }
+        return new VersionChange(
+                state.reached(),
+                plan -> planFirst(plan, upgrade),
+                plan -> planRollouts(plan, upgrade),
+                position,
+                blockers);
     }
 
-    private static boolean yields(PlanKind kind, StoredTenant stored) {
-        return kind == PlanKind.APPLY
-                || RotationText.of(stored.secrets())
-                        .filter(state -> !state.isDone() && state.request().revoke())
-                        .isPresent();
+    /** Returns whether a replica has failed during this plan, so that a plan for the rollback must follow. */
+    public boolean needsRollback(Plan failed) {
+        return resource.known()
+                .flatMap(tenant -> UpgradeState.of(tenant.object()))
+                .filter(UpgradeState::isRollingBack)
+                .filter(state ->
+                        failed.steps().stream().anyMatch(step -> step.id().equals(UpgradeSteps.idOf(state.next()))))
+                .isPresent();
     }
 
-    Consumer<ClusterPlanBuilder> of(UpgradeState state) {
-        return plan -> {
-            if (!state.tried()) {
-                plan.add(steps.tryImages(), "before anything is replaced");
-            }
-            for (KubernetesVersion version : state.remaining()) {
-                boolean rollsEtcd = plan.spec().dataStore().name().isEmpty()
-                        && !etcdOf(version).equals(etcdOf(state.reached()));
+    static boolean isRevoking(StoredTenant stored) {
+        return RotationText.of(stored.secrets())
+                .filter(state ->
+                        !state.isDone() && !state.isPaused() && state.request().revoke())
+                .isPresent();
+    }
+
+    private static Position position(UpgradeState state, StoredTenant stored) {
+        boolean hasNewReplicas = stored.record()
+                .flatMap(TenantRecord::servedVersion)
+                .filter(served -> served.compareTo(state.reached()) > 0)
+                .isPresent();
+        if (isRevoking(stored) && !hasNewReplicas) {
+            return Position.LAST;
+        }
+        boolean runs = stored.deployment().isPresent()
+                && stored.resource().filter(TenantResource::isBootstrapped).isPresent();
+        if (!runs || state.next().equals(state.reached())) {
+            return Position.WHEN_READY;
+        }
+        return changesEtcd(state.reached(), state.next())
+                ? Position.INSTEAD_OF_BOTH_ROLLS
+                : Position.INSTEAD_OF_REPLICA_ROLL;
+    }
+
+    private static boolean changesEtcd(KubernetesVersion from, KubernetesVersion to) {
+        return !UpgradePath.etcdOf(from).equals(UpgradePath.etcdOf(to));
+    }
+
+    private void planFirst(ClusterPlanBuilder plan, PendingUpgrade upgrade) {
+        if (upgrade.start() == Start.RECORD_FIRST) {
+            plan.add(
+                    steps.begin(upgrade.state(), List.of()),
+                    "etcd already has the new version, so no rollback is possible");
+        }
+    }
+
+    private void planRollouts(ClusterPlanBuilder plan, PendingUpgrade upgrade) {
+        planStart(plan, upgrade);
+        for (KubernetesVersion version : upgrade.versions()) {
+            boolean rollsEtcd = plan.spec().dataStore().name().isEmpty() && changesEtcd(plan.version(), version);
+            plan.continueAt(version);
+            if (!version.equals(upgrade.state().reached())) {
                 plan.add(
-                        steps.upgradeTo(version).with(rollsEtcd ? Downtime.ONE_ETCD_ROLL : Downtime.NONE),
-                        state.problem()
-                                .map(problem -> "the upgrade is rolled back: " + problem)
-                                .orElse(
-                                        "one replica at a time, each checked before the next and all rolled back if one fails; then etcd and the add-ons"));
+                        steps.upgradeTo(version),
+                        "one replica at a time, each checked before the next, and all rolled back if one fails");
             }
-        };
+            rollouts.planAfterReplicas(plan, rollsEtcd);
+            plan.add(steps.finish().qualified(version.toString()), "every component runs this version");
+        }
     }
 
-    private static Optional<String> etcdOf(KubernetesVersion version) {
-        return ReleaseCatalog.bundled().find(version).map(Release::etcdVersion);
+    private void planStart(ClusterPlanBuilder plan, PendingUpgrade upgrade) {
+        UpgradeState state = upgrade.state();
+        if (!state.tried()) {
+            plan.add(steps.tryImagesAndRoom(state), "before any replica is replaced");
+        } else if (upgrade.start() == Start.RECORD || upgrade.start() == Start.SNAPSHOT_AND_RECORD) {
+            plan.add(steps.tryImages(state), "before any replica is replaced");
+            if (upgrade.start() == Start.SNAPSHOT_AND_RECORD) {
+                plan.add(steps.takeSnapshot(), "the version rises by several minor versions");
+            }
+            List<String> warnings = upgrade.findings().warnings();
+            plan.add(
+                    steps.begin(state, warnings),
+                    "from " + state.reached()
+                            + warnings.stream()
+                                    .map(warning -> ". Warning: " + warning)
+                                    .collect(Collectors.joining()));
+        }
     }
 }

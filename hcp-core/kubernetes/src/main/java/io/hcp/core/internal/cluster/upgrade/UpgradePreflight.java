@@ -12,6 +12,8 @@ import io.hcp.core.internal.cluster.form.ShortList;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
+import io.hcp.core.internal.cluster.upgrade.PendingUpgrade.Findings;
+import io.hcp.core.internal.cluster.view.KubeletVersion;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.rules.ClusterRules;
@@ -24,16 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds what later Kubernetes versions would break in a tenant. Changes nothing. */
 public record UpgradePreflight(Pods connections, ApiServers apiServers) {
     /** How many minors a kubelet may lag behind, according to the Kubernetes version skew policy. */
     private static final int KUBELET_SKEW = 3;
-
-    private static final Pattern MINOR = Pattern.compile("v1\\.(\\d{1,3})\\b.*");
 
     /**
      * Returns blockers for the flags, feature gates and plugins in the spec that a version on the path rejects. Ignores
@@ -80,14 +78,54 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
         List<Obstacle> obstacles =
                 new ArrayList<>(kubelets(api, upgrade.version()).stream().toList());
         if (!upgrade.ignoreRemovedApis()) {
-            pods.stream()
-                    .flatMap(pod -> deprecated(pod, apiServers.authorities()).stream())
-                    .filter(used -> used.removedIn() <= upgrade.version().minor())
-                    .distinct()
-                    .sorted(Comparator.comparing(DeprecatedApi::path))
-                    .forEach(used -> obstacles.add(removed(api, used)));
+            obstacles.addAll(removedApis(pods, api, upgrade.version()));
         }
         return obstacles;
+    }
+
+    /**
+     * Checks a newer version in the spec. Only old kubelets block it. A patch release is not checked, and neither is a
+     * tenant without a ready replica, because the new version may be what repairs it.
+     */
+    Findings ofSpecChange(TenantControlPlane spec, KubernetesVersion running) {
+        KubernetesVersion version = spec.kubernetesVersion();
+        if (version.minor() == running.minor()) {
+            return Findings.NONE;
+        }
+        List<PodView> pods = apiServers.list().stream().filter(PodView::isReady).toList();
+        if (pods.isEmpty()) {
+            return new Findings(
+                    List.of(), List.of("kubelets and removed APIs were not checked, because no replica is ready"));
+        }
+        TenantConnection api = apiServers.connect(pods.get(0).name());
+        Optional<Obstacle> skew = kubelets(api, version);
+        if (skew.isPresent() && !spec.lifecycle().ignoreKubeletSkew()) {
+            return Findings.blocking(new Obstacle(
+                    ErrorKind.BLOCKED,
+                    skew.get().problem(),
+                    skew.get().remedy() + "; or set spec.lifecycle.ignoreKubeletSkew"));
+        }
+        List<String> warnings =
+                new ArrayList<>(skew.map(Obstacle::problem).stream().toList());
+        try {
+            removedApis(pods, api, version).forEach(removed -> warnings.add(removed.problem()));
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.TENANT_API) {
+                throw e;
+            }
+            warnings.add("the use of removed APIs could not be checked");
+        }
+        return new Findings(List.of(), warnings);
+    }
+
+    private List<Obstacle> removedApis(List<PodView> pods, TenantConnection api, KubernetesVersion version) {
+        return pods.stream()
+                .flatMap(pod -> deprecated(pod, apiServers.authorities()).stream())
+                .filter(used -> used.removedIn() <= version.minor())
+                .distinct()
+                .sorted(Comparator.comparing(DeprecatedApi::path))
+                .map(used -> removed(api, used))
+                .toList();
     }
 
     private static Optional<Obstacle> kubelets(TenantConnection api, KubernetesVersion version) {
@@ -105,10 +143,8 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
     }
 
     private static Optional<String> tooOld(Map<?, ?> node, int oldest) {
-        String version = Models.text(node, "status", "nodeInfo", "kubeletVersion");
-        Matcher minor = MINOR.matcher(version);
-        return minor.matches() && Integer.parseInt(minor.group(1)) < oldest
-                ? Optional.of(Models.text(node, "metadata", "name") + " (" + version + ")")
+        return KubeletVersion.isBefore(node, oldest)
+                ? Optional.of(Models.text(node, "metadata", "name") + " (" + KubeletVersion.of(node) + ")")
                 : Optional.empty();
     }
 

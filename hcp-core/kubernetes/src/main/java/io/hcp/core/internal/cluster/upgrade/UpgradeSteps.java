@@ -4,58 +4,56 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.catalog.ReleaseCatalog;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import io.hcp.core.internal.cluster.provisioning.Convergence;
+import io.hcp.api.plan.Obstacle;
+import io.hcp.core.internal.cluster.plan.StepIds;
+import io.hcp.core.internal.cluster.provisioning.ControlPlaneSteps;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
-import io.hcp.core.internal.cluster.rollout.ImageTrial;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
-import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.status.StatusText;
+import io.hcp.core.internal.cluster.status.StatusWriter;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The steps of a staged upgrade. The control plane replicas are upgraded before etcd, because only the replicas can be
- * rolled back. An API server can read data that the next minor version has stored, but etcd cannot be downgraded.
+ * The steps of an upgrade. The control plane replicas are upgraded before etcd, because only the replicas can be rolled
+ * back. An API server can read data that the next minor version has stored, but etcd cannot be downgraded.
  */
 public record UpgradeSteps(
         TenantResourceClient resource,
-        TenantWorkloads workloads,
         ClusterJournal journal,
-        ImageTrial images,
-        Convergence convergence,
-        CheckedRollout rollout) {
+        StatusWriter status,
+        ControlPlaneSteps controlPlane,
+        CheckedRollout rollout,
+        SnapshotBeforeUpgrade snapshot) {
     /** The errors that only interrupt an upgrade. After such an error, the upgrade resumes where it stopped. */
     private static final Set<ErrorKind> INTERRUPTIONS =
             Set.of(ErrorKind.CANCELLED, ErrorKind.CONFLICT, ErrorKind.LOCKED, ErrorKind.IO);
 
+    private static final Duration WRITE = Duration.ofMillis(100);
+
     /**
      * Checks that the images of all remaining versions can be pulled, and that the cluster has capacity for one more
-     * replica. The test pod requests the same resources as a replica.
+     * replica. A failure ends the requested upgrade.
      */
-    ClusterStep tryImages() {
-        return ClusterStep.changingSpec("try images and room", Duration.ofSeconds(10), context -> {
-            UpgradeState state = state();
-            StepContext present = convergence.plan(context, specAt(context, state.reached()));
+    ClusterStep tryImagesAndRoom(UpgradeState state) {
+        return ClusterStep.of("try images and room", Duration.ofSeconds(10), context -> {
             try {
-                if (!present.plan().plan().isEmpty()) {
-                    convergence.run(context, specAt(context, state.reached()));
-                }
                 state.remaining()
-                        .forEach(version -> images.beforeUpgrade(present, present.objects(specAt(context, version))));
+                        .forEach(version -> controlPlane
+                                .images()
+                                .beforeUpgrade(context, context.at(version).objects()));
             } catch (HcpException e) {
                 if (!INTERRUPTIONS.contains(e.kind())) {
-                    record(
-                            context,
-                            stored -> stored.failing(StatusText.cut(String.valueOf(e.getMessage())))
-                                    .ended());
+                    record(context, stored -> stored.stopped(StatusText.cut(String.valueOf(e.getMessage()))));
                 }
                 throw e;
             }
@@ -63,94 +61,138 @@ public record UpgradeSteps(
             return "checked for versions " + state.remaining();
         });
     }
-    /** Replaces and checks the replicas one at a time, and then upgrades etcd and the add-ons. */
+
+    /** Checks the images for a version in the spec. After a failure, the next reconcile tries again. */
+    ClusterStep tryImages(UpgradeState state) {
+        return ClusterStep.of("try images", Duration.ofSeconds(10), context -> {
+            state.remaining().forEach(version -> controlPlane.images().beforeVersionChange(context.at(version)));
+            return "checked for versions " + state.remaining();
+        });
+    }
+
+    ClusterStep takeSnapshot() {
+        return ClusterStep.of("take snapshot", Duration.ofSeconds(10), snapshot::take);
+    }
+
+    ClusterStep begin(UpgradeState state, List<String> warnings) {
+        return ClusterStep.of("begin upgrade", WRITE, context -> {
+            TenantControlPlane spec = context.spec();
+            journal.writeNow(); // If a later edit is rejected, the upgrade continues with the spec that the status has.
+            resource.edit(context.lease(), state::on);
+            warnings.forEach(warning -> status.warn(context.lease(), "UpgradeWarning", warning));
+            return "from " + spec.kubernetesVersion() + " through " + state.remaining();
+        });
+    }
+
+    static String idOf(KubernetesVersion version) {
+        return "upgrade to " + version;
+    }
+
+    /** Replaces and checks the replicas one at a time. If one fails, marks the upgrade for rollback and throws. */
     ClusterStep upgradeTo(KubernetesVersion version) {
-        return ClusterStep.changingSpec(
-                        "upgrade to " + version, Duration.ofMinutes(2), context -> upgrade(context, version))
+        return ClusterStep.changingSpec(idOf(version), Duration.ofMinutes(2), context -> {
+                    storeVersion(context, version, state -> state.next().equals(version) && !state.isRollingBack());
+                    controlPlane.certificates().issue(context, context.record());
+                    controlPlane.prepare(context);
+                    try {
+                        String checked = rollout.run(context);
+                        record(context, state -> expect(state, version).withReplicasUpgraded());
+                        return checked;
+                    } catch (HcpException e) {
+                        if (e.kind() == ErrorKind.COMPONENT_FAILED) {
+                            record(
+                                    context,
+                                    state -> expect(state, version)
+                                            .rollingBack(
+                                                    StatusText.cut(Finding.of(e).problem())));
+                        }
+                        throw e;
+                    }
+                })
                 .losing("once every replica has passed its check, the upgrade cannot be rolled back");
     }
 
-    private String upgrade(StepContext context, KubernetesVersion version) {
-        UpgradeState state = state();
-        if (!state.remaining().contains(version)) {
-            return "already done";
+    private UpgradeState expect(UpgradeState state, KubernetesVersion next) {
+        if (!state.next().equals(next)) {
+            throw resource.changedMeanwhile();
         }
-        if (!state.reached().equals(version)
-                && hasEtcdOf(specAt(context, version))
-                && !hasEtcdOf(specAt(context, state.reached()))) {
-            // etcd already runs the new version, for example after a restore, so a rollback is no longer possible.
-            record(context, UpgradeState::withReplicasUpgraded);
-        } else if (state.problem().isEmpty() && !state.reached().equals(version)) {
-            replaceReplicas(context, version);
-        }
-        if (state().problem().isPresent()) {
-            throw rollBack(context, state(), version);
-        }
-        String replicas = convergence.run(context, specAt(context, version));
-        journal.writeNow(); // Write status.version now, because no later step would report it.
-        record(context, UpgradeState::advanced);
-        return replicas;
+        return state;
     }
 
-    private boolean hasEtcdOf(TenantControlPlane spec) {
-        String tag = ":v" + ReleaseCatalog.bundled().require(spec).etcdVersion();
-        return workloads.etcd().stream()
-                .flatMap(set -> set.template().containers().stream())
-                .anyMatch(container -> container.image().contains(tag));
+    ClusterStep finish() {
+        return ClusterStep.of("finish upgrade", WRITE, context -> {
+            KubernetesVersion version = context.spec().kubernetesVersion();
+            journal.writeNow(); // The status must report the version before the upgrade counts as done.
+            resource.edit(
+                    context.lease(),
+                    object -> UpgradeState.inProgress(object)
+                            .map(state -> state.advanced().on(object))
+                            .orElse(object));
+            return "version " + version;
+        });
     }
 
-    private void replaceReplicas(StepContext context, KubernetesVersion version) {
-        StepContext next = convergence.prepare(context, specAt(context, version));
-        next.editRecord(TenantRecord::asServed);
-        try {
-            rollout.run(next);
-            record(context, UpgradeState::withReplicasUpgraded);
-        } catch (HcpException e) {
-            if (e.kind() != ErrorKind.COMPONENT_FAILED) {
-                throw e;
-            }
-            record(
-                    context,
-                    stored -> stored.failing(StatusText.cut(Finding.of(e).problem())));
-        }
-    }
     /**
-     * Rolls back to the last version that passed its checks. The status is updated first, because the CRD's validation
-     * allows a downgrade only to the version that the status reports as last served.
+     * Gives the Deployment the last version that passed its checks. The status is updated first, because the CRD's
+     * validation allows a downgrade only to the version that the status reports as last served.
      */
-    private HcpException rollBack(StepContext context, UpgradeState state, KubernetesVersion failed) {
-        TenantControlPlane former = specAt(context, state.reached());
-        resource.editRecord(
-                context.lease(), tenant -> tenant.withSpec(former).asServed().withSpec(tenant.spec()));
-        journal.writeNow();
-        StepContext back = convergence.prepare(context, former);
-        back.applyAll(back.desired(back.nextRollout()).controlPlane());
-        convergence.run(context, former);
-        record(context, UpgradeState::ended);
-        return new HcpException(
-                ErrorKind.COMPONENT_FAILED,
-                "the upgrade of tenant \"%s\" to %s was rolled back, and the tenant runs %s: %s"
-                        .formatted(
-                                former.name(),
-                                failed,
-                                state.reached(),
-                                state.problem().orElse("")),
-                "fix the cause, or choose another release; then upgrade again");
+    ClusterStep revert(UpgradeState planned) {
+        return ClusterStep.changingSpec("revert to " + planned.reached(), Duration.ofMillis(500), context -> {
+            context.editRecord(TenantRecord::asServed);
+            journal.writeNow();
+            storeVersion(context, planned.reached(), UpgradeState::isRollingBack);
+            if (!context.plan().has(StepIds.ROLL_CONTROL_PLANE)) {
+                return "no replica has to be replaced";
+            }
+            // The later rollout step would first start a pod to try the images, for which there may be no room.
+            controlPlane.certificates().issue(context, context.nextRollout());
+            return context.applyAll(context.desired(context.nextRollout()).controlPlane());
+        });
     }
 
-    private static TenantControlPlane specAt(StepContext context, KubernetesVersion version) {
-        return context.plannedSpec().withKubernetesVersion(version);
+    /** Ends the upgrade, and fails, because the tenant has not got the version that the user asked for. */
+    ClusterStep endRollback(UpgradeState state) {
+        return ClusterStep.of("end failed upgrade", WRITE, context -> {
+            record(context, stored -> expect(stored, state.next()).ended());
+            if (state.inSpec() && context.plannedSpec().kubernetesVersion().equals(state.reached())) {
+                return "the spec has the version that the tenant runs";
+            }
+            throw new HcpException(
+                    ErrorKind.COMPONENT_FAILED,
+                    "the upgrade of tenant \"%s\" to %s was rolled back, and the tenant runs %s: %s"
+                            .formatted(
+                                    context.plannedSpec().name(),
+                                    state.next(),
+                                    state.reached(),
+                                    state.problem().orElse("")),
+                    "fix the cause, or choose another release; then upgrade again");
+        });
     }
 
-    private UpgradeState state() {
-        return stateOf(resource.require().object());
+    /** Reports a blocker of the upgrade at the end of a plan that has more urgent work. */
+    ClusterStep refuse(Obstacle blocker) {
+        return ClusterStep.of("refuse upgrade", WRITE, context -> {
+            throw blocker.asException();
+        });
+    }
+
+    /** Writes a version to the spec, unless the spec names the target. Throws if the upgrade is not as planned. */
+    private void storeVersion(StepContext context, KubernetesVersion version, Predicate<UpgradeState> isAsPlanned) {
+        resource.edit(context.lease(), object -> {
+            UpgradeState state =
+                    UpgradeState.inProgress(object).filter(isAsPlanned).orElseThrow(resource::changedMeanwhile);
+            TenantRecord tenant = new TenantResource(object).record();
+            return state.inSpec()
+                    ? object
+                    : TenantResource.with(object, tenant.withSpec(tenant.spec().withKubernetesVersion(version)));
+        });
+        context.announceSpec();
     }
 
     private void record(StepContext context, UnaryOperator<UpgradeState> change) {
-        resource.edit(context.lease(), object -> change.apply(stateOf(object)).on(object));
-    }
-
-    private UpgradeState stateOf(ClusterObject object) {
-        return UpgradeState.of(object).orElseThrow(resource::changedMeanwhile);
+        resource.edit(
+                context.lease(),
+                object -> change.apply(UpgradeState.inProgress(object).orElseThrow(resource::changedMeanwhile))
+                        .on(object));
     }
 }

@@ -5,17 +5,17 @@ import io.hcp.core.internal.cluster.etcd.EtcdSteps;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 
 /**
- * Adds the steps that bring changed keys to the pods. A rotation plans them after each of its stages. Each step applies
+ * Adds the rollouts that occur several times in one plan: after each stage of a rotation, and for each version of an upgrade. Each step applies
  * the tenant's state as it is when the step runs, and does nothing if the pods already match.
  */
-public record KeyRolloutSteps(
+public record RolloutSteps(
         CertificateSteps certificates,
         EtcdSteps etcd,
         ControlPlaneSteps controlPlane,
         ReadinessSteps readiness,
         BootstrapSteps bootstrap) {
     /**
-     * Adds one rollout.
+     * Adds a rollout that brings changed keys to the pods.
      *
      * @param keys describes the keys that the pods get; it makes the ids of the steps unique within the plan
      * @param rollsEtcd whether the members of a dedicated etcd restart too
@@ -29,5 +29,15 @@ public record KeyRolloutSteps(
         plan.add(controlPlane.roll().qualified(keys), "one replica at a time");
         plan.add(readiness.awaitReplacement(withEtcd).qualified(keys), "until no old replica is left");
         plan.add(bootstrap.publish().qualified(keys), "the CAs that nodes and aggregated API servers trust");
+    }
+
+    /** Adds the steps that bring etcd and the objects in the tenant to the version that the replicas already run. */
+    public void planAfterReplicas(ClusterPlanBuilder plan, boolean rollsEtcd) {
+        String version = plan.version().toString();
+        if (rollsEtcd) {
+            plan.add(etcd.roll().qualified(version), "last, because etcd cannot be downgraded");
+        }
+        plan.add(readiness.awaitReplacement(rollsEtcd).qualified(version), "until no old replica is left");
+        plan.add(bootstrap.publish().qualified(version), "the add-ons, and the configuration that kubeadm reads");
     }
 }
