@@ -36,9 +36,10 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
      *     value that Kubernetes recommends.
      * <li>6: control plane pods use fewer resources when idle.
      * <li>7: etcd pods use fewer resources when idle.
+     * <li>8: control plane pods get the files that they read only at their start from an immutable Secret.
      * </ul>
      */
-    public static final int RENDER_REVISION = 7;
+    public static final int RENDER_REVISION = 8;
 
     /**
      * The highest {@link #RENDER_REVISION} (version of the rendering rules) that the first release of this library

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
+import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.IssuingClock;
@@ -38,6 +39,13 @@ public record CertificateSteps(
         }
         if (!observed.outdatedCertificates().isEmpty()) {
             return Optional.of("missing or outdated: " + String.join(", ", observed.outdatedCertificates()));
+        }
+        boolean getsStartupFiles = plan.desired().orElseThrow().revision() >= StartupFiles.FIRST_REVISION
+                && observed.record()
+                        .filter(record -> record.renderRevision() < StartupFiles.FIRST_REVISION)
+                        .isPresent();
+        if (getsStartupFiles) {
+            return Optional.of("the files that the replicas read only at their start move to an immutable Secret");
         }
         return observed.driftedFiles().isEmpty()
                 ? Optional.empty()

@@ -1,17 +1,16 @@
 package io.hcp.core.internal.cluster.pki;
 
 import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.model.Component;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionFile;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.Optional;
 
 /**
  * Switches API servers to another encryption key in two rollouts. The first rollout lets every replica decrypt with the
- * new key, and the second makes the replicas encrypt with it. The encryption config in the API server's Secret shows
- * which rollout is next.
+ * new key, and the second makes the replicas encrypt with it. The encryption config of the Deployment shows which rollout is next.
  */
 public final class KeyRollout {
     private KeyRollout() {}
@@ -19,18 +18,23 @@ public final class KeyRollout {
     /**
      * Returns the spec for the first rollout: the desired spec, but with the current encryption settings.
      *
-     * @param secrets the tenant's Secrets, which contain the API server's current encryption config
+     * @param live the existing Deployment
      * @return empty if no extra rollout is needed, because the replicas can already decrypt data that is written with
      *     the desired settings
      */
-    public static Optional<TenantControlPlane> first(TenantControlPlane desired, TenantSecrets secrets) {
+    public static Optional<TenantControlPlane> first(
+            TenantControlPlane desired, Optional<DeploymentView> live, TenantSecrets secrets) {
         Optional<EncryptionAtRest> next = desired.kubernetes().encryptionAtRest();
-        if (next.isEmpty() || !secrets.has(Component.KUBE_APISERVER)) {
+        if (next.isEmpty() || live.isEmpty()) {
             return Optional.empty();
+        }
+        Optional<String> config = secrets.encryptionConfig(live.get().template());
+        if (config.isEmpty() && live.get().template().mentions(EncryptionFile.NAME)) {
+            return Optional.empty(); // The config is lost. Taking that for "not encrypted" would store plaintext.
         }
         Optional<EncryptionAtRest> now;
         try {
-            now = secrets.file(Component.KUBE_APISERVER, EncryptionFile.NAME).flatMap(EncryptionFile::writing);
+            now = config.flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
         }
@@ -43,7 +47,7 @@ public final class KeyRollout {
      * Returns the tenant's spec and state for the first rollout, or {@code tenant} itself if one rollout is enough. The
      * result keeps the current encryption settings in its spec, but already lists the new key in its encryption state.
      */
-    public static TenantRecord first(TenantRecord tenant, TenantSecrets secrets) {
-        return first(tenant.spec(), secrets).map(tenant::withSpec).orElse(tenant);
+    public static TenantRecord first(TenantRecord tenant, Optional<DeploymentView> live, TenantSecrets secrets) {
+        return first(tenant.spec(), live, secrets).map(tenant::withSpec).orElse(tenant);
     }
 }

@@ -11,6 +11,7 @@ import io.hcp.core.internal.blueprint.CertificateInventory;
 import io.hcp.core.internal.blueprint.ComponentBlueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.render.SecretObjects;
+import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.pki.Authority;
 import io.hcp.pki.Credential;
@@ -26,6 +27,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,10 +123,18 @@ public record PodFiles(
 
     private List<Secret> secrets(TenantObjects objects, Map<String, String> files, String kubeconfig) {
         SecretObjects secrets = objects.secrets();
-        List<Secret> all = new ArrayList<>();
+        Map<ComponentBlueprint, Secret> ofComponents = new LinkedHashMap<>();
         for (ComponentBlueprint program : objects.controlPlane().programs()) {
-            all.add(secrets.files(program, path -> file(files, path), this::encryptionKey));
+            ofComponents.put(program, secrets.files(program, path -> file(files, path), this::encryptionKey));
         }
+        List<Secret> all = new ArrayList<>(ofComponents.values());
+        objects.controlPlane()
+                .startupSecret()
+                .map(name -> new KeyStages(tenantSecrets)
+                        .all()
+                        .map(stages -> StartupFiles.rotated(name, stages))
+                        .orElse(name))
+                .ifPresent(name -> all.add(secrets.startupFiles(name, ofComponents)));
         for (int number = 0; number < PodTopology.members(tenant); number++) {
             int member = number;
             ComponentBlueprint etcd = objects.blueprint().of(Component.ETCD);

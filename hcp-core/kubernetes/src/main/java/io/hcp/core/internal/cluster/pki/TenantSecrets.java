@@ -2,10 +2,13 @@ package io.hcp.core.internal.cluster.pki;
 
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
+import io.hcp.core.internal.blueprint.EncryptionFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.form.Fingerprints;
 import io.hcp.pki.Authority;
 import io.hcp.pki.KeyGenerations;
@@ -204,21 +207,15 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
     }
 
     /**
-     * Returns whether the Secret with a component's files exists.
-     *
-     * @param component any component except etcd
+     * Returns the encryption config that an API server of this pod template starts with. Empty if the template has
+     * none, or if the file is lost. The result contains keys.
      */
-    public boolean has(Component component) {
-        return secrets.containsKey(names.files(component));
-    }
-
-    /**
-     * Returns a config file from a component's Secret, or empty if no file has this name. The file may contain secrets.
-     *
-     * @param component any component except etcd
-     */
-    public Optional<String> file(Component component, String name) {
-        return text(names.files(component), ContainerFiles.key("config/" + name));
+    public Optional<String> encryptionConfig(PodView template) {
+        String file = "config/" + EncryptionFile.NAME;
+        return StartupFiles.mountedBy(template)
+                .map(secret -> text(secret, StartupFiles.key(Component.KUBE_APISERVER, file)))
+                .orElseGet(() -> text(names.files(Component.KUBE_APISERVER), ContainerFiles.key(file)))
+                .filter(any -> template.mentions(file));
     }
 
     private Optional<Location> location(String path) {

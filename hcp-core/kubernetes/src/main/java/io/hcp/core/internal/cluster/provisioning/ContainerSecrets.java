@@ -42,8 +42,10 @@ public record ContainerSecrets(UnderCluster cluster) {
                 profile,
                 missing -> cluster.objects()
                         .get(Kind.DEPLOYMENT, names.controlPlane())
-                        .filter(deployment ->
-                                new DeploymentView(deployment).template().refersToSecret(missing))
+                        .filter(deployment -> new DeploymentView(deployment)
+                                .template()
+                                .secrets()
+                                .contains(missing))
                         .isPresent());
     }
 

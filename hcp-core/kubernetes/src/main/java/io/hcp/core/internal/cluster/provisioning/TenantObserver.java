@@ -82,7 +82,7 @@ public record TenantObserver(
                 last.<Map<String, Duration>>map(JournalEntry::took).orElseGet(Map::of),
                 complete(content, stored, desired, last),
                 store,
-                KeyRollout.first(desired, stored.secrets()).isPresent(),
+                KeyRollout.first(desired, stored.deployment(), stored.secrets()).isPresent(),
                 Map.of(),
                 stored.served());
     }

@@ -122,6 +122,13 @@ public record ControlPlaneObjects(
         return programs().stream().map(ComponentBlueprint::digest).collect(Collectors.joining("-"));
     }
 
+    /** Returns the name of the Secret with the {@link StartupFiles}; empty for an earlier render revision. */
+    public Optional<String> startupSecret() {
+        return blueprint.revision() < StartupFiles.FIRST_REVISION
+                ? Optional.empty()
+                : Optional.of(StartupFiles.name(metadata.names(), digest()));
+    }
+
     /** Returns the components in their order in the pod. */
     public List<ComponentBlueprint> programs() {
         return blueprint.components().values().stream()
@@ -163,9 +170,7 @@ public record ControlPlaneObjects(
 
     private PodSpec podSpec() {
         List<Volume> volumes = new ArrayList<>();
-        programs()
-                .forEach(program ->
-                        volumes.add(Volumes.secret(program, metadata.names().files(program.component()))));
+        programs().forEach(program -> volumes.add(files(program)));
         if (hasSocketVolume()) {
             volumes.add(Volumes.sockets());
         }
@@ -194,6 +199,13 @@ public record ControlPlaneObjects(
                 .addAllToContainers(Additions.containers(profile.additionalContainers()))
                 .withVolumes(volumes)
                 .build();
+    }
+
+    private Volume files(ComponentBlueprint program) {
+        String secret = metadata.names().files(program.component());
+        return startupSecret()
+                .map(startup -> Volumes.withStartupFiles(program, secret, startup))
+                .orElseGet(() -> Volumes.secret(program, secret));
     }
 
     private Optional<KmsContainer> kms() {

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -61,6 +62,25 @@ public record SecretObjects(ObjectMetadata objectMetadata) {
         }
         String part = component.component() == Component.ETCD ? ObjectMetadata.ETCD : ObjectMetadata.CONTROL_PLANE;
         return secret(objectMetadata.owned(name, part), OPAQUE, data).build();
+    }
+
+    /**
+     * Renders the immutable Secret with the {@link StartupFiles}.
+     *
+     * @param files the Secret of each component, as {@link #files} has rendered it
+     */
+    public Secret startupFiles(String name, Map<ComponentBlueprint, Secret> files) {
+        SortedMap<String, String> data = new TreeMap<>();
+        files.forEach((component, secret) -> StartupFiles.of(component)
+                .forEach(file -> data.put(
+                        StartupFiles.key(component.component(), file),
+                        Objects.requireNonNull(secret.getData().get(ContainerFiles.key(file))))));
+        return new SecretBuilder()
+                .withMetadata(objectMetadata.owned(name, ObjectMetadata.CONTROL_PLANE))
+                .withType(OPAQUE)
+                .withData(data)
+                .withImmutable(true)
+                .build();
     }
 
     /**

@@ -17,7 +17,9 @@ import io.hcp.core.internal.blueprint.ComponentBlueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Renders the volumes and mounts of pods. */
 final class Volumes {
@@ -86,6 +88,26 @@ final class Volumes {
                 .build();
     }
 
+    /** Like {@link #secret}, but takes the {@link StartupFiles} from Secret {@code startup}. */
+    static Volume withStartupFiles(ComponentBlueprint component, String secret, String startup) {
+        Set<String> fixed = StartupFiles.of(component);
+        List<KeyToPath> reloaded = items(component, "").stream()
+                .filter(item -> !fixed.contains(item.getPath()))
+                .toList();
+        List<KeyToPath> atStart = fixed.stream()
+                .map(file -> new KeyToPathBuilder()
+                        .withKey(StartupFiles.key(component.component(), file))
+                        .withPath(file)
+                        .build())
+                .toList();
+        return projected(
+                component.component(),
+                Stream.of(source(secret, reloaded), source(startup, atStart))
+                        .filter(source ->
+                                !source.getSecret().getItems().isEmpty()) // Without items, all keys would be mounted.
+                        .toList());
+    }
+
     /**
      * Returns a volume with the certificates and keys of all etcd members, in one directory per member.
      *
@@ -96,15 +118,23 @@ final class Volumes {
     static Volume members(ComponentBlueprint etcd, TenantNames names, int members) {
         List<VolumeProjection> sources = IntStream.range(0, members)
                 .mapToObj(names::member)
-                .map(member -> new VolumeProjectionBuilder()
-                        .withNewSecret()
-                        .withName(member)
-                        .withItems(items(etcd, member + "/"))
-                        .endSecret()
-                        .build())
+                .map(member -> source(member, items(etcd, member + "/")))
                 .toList();
+        return projected(Component.ETCD, sources);
+    }
+
+    private static VolumeProjection source(String secret, List<KeyToPath> items) {
+        return new VolumeProjectionBuilder()
+                .withNewSecret()
+                .withName(secret)
+                .withItems(items)
+                .endSecret()
+                .build();
+    }
+
+    private static Volume projected(Component component, List<VolumeProjection> sources) {
         return new VolumeBuilder()
-                .withName(files(Component.ETCD))
+                .withName(files(component))
                 .withNewProjected()
                 .withDefaultMode(MODE)
                 .withSources(sources)

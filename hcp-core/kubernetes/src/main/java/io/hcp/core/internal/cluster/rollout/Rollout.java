@@ -3,8 +3,10 @@ package io.hcp.core.internal.cluster.rollout;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
+import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.OutageTolerance;
@@ -13,6 +15,7 @@ import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Poller;
@@ -55,6 +58,7 @@ public record Rollout(
         desired.statefulSet().ifPresent(set -> watch.awaitEtcd(set, etcdIsDone, deadline));
         DeploymentView deployment = watch.awaitDeployment(desired, DeploymentView::isRolledOut, deadline);
         List<PodView> pods = awaitAnswers(tenant.spec(), deadline);
+        deleteOldStartupFiles(context.lease(), deployment);
         String selector = names.replicaLabels().entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
                 .sorted()
@@ -65,6 +69,15 @@ public record Rollout(
                 .withVersion(version)
                 .withWaiting(Optional.empty()));
         return pods.stream().map(PodView::name).collect(Collectors.joining(", ", "version " + version + " in ", ""));
+    }
+
+    /** Pods that are still terminating keep the files that they have mounted. */
+    private void deleteOldStartupFiles(Lease lease, DeploymentView rolledOut) {
+        StartupFiles.mountedBy(rolledOut.template())
+                .ifPresent(inUse -> cache.all(Kind.SECRET).stream()
+                        .filter(secret -> StartupFiles.isSecret(names, secret.name())
+                                && !secret.name().equals(inUse))
+                        .forEach(secret -> cache.delete(lease, secret)));
     }
 
     private record Answers(List<PodView> pods, List<String> problems) {

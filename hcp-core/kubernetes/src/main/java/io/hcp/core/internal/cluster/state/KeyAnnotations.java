@@ -3,15 +3,15 @@ package io.hcp.core.internal.cluster.state;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.pki.KeyStages;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
+import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.konnectivity.TunnelServer;
 import io.hcp.pki.Authority;
 import io.hcp.pki.Stage;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Annotates pod templates with the certificates and keys that components read only at startup, so that a change
@@ -34,19 +34,15 @@ public final class KeyAnnotations {
         Optional<String> tunnel = secrets.read(TunnelServer.CERTIFICATE + ".crt")
                 .filter(certificate -> tenant.addons().konnectivity())
                 .map(TunnelServer::certificateId);
-        Optional<String> etcd = stages(secrets, Authority.ETCD.path());
-        Optional<String> all = Stream.of(
-                        stages(secrets, Authority.CLUSTER.path()),
-                        stages(secrets, Authority.FRONT_PROXY.path()),
-                        etcd,
-                        stages(secrets, "sa"))
-                .flatMap(Optional::stream)
-                .reduce((one, other) -> one + "; " + other);
+        Optional<String> etcd = new KeyStages(secrets).of(Authority.ETCD.path());
+        Optional<String> all = new KeyStages(secrets).all();
         // etcd reloads its own certificates, so only a change of the trusted CAs needs a restart.
         Optional<String> trusted =
                 etcd.map(stages -> stages.replace(Stage.SIGNING.toString(), Stage.TRUSTED.toString()));
         Optional<String> kms = Optional.of("kms").filter(any -> writesWithKms(tenant));
-        ClusterObject deployment = with(with(desired.deployment(), TUNNEL, tunnel), GENERATIONS, all);
+        ClusterObject mounting = all.map(stages -> StartupFiles.withRotatedKeys(desired.deployment(), stages))
+                .orElseGet(desired::deployment);
+        ClusterObject deployment = with(with(mounting, TUNNEL, tunnel), GENERATIONS, all);
         return desired.withDeployment(with(deployment, ENCRYPTION, kms))
                 .withStatefulSet(set -> with(set, GENERATIONS, trusted));
     }
@@ -60,14 +56,6 @@ public final class KeyAnnotations {
     /** Whether the replicas of a Deployment are known to encrypt with KMS. */
     public static boolean hasKms(DeploymentView deployment) {
         return deployment.template().object().annotation(ENCRYPTION).isPresent();
-    }
-
-    /** Returns the rotation stage of each generation of a CA or key, for example {@code ca: 1 trusted, 2 signing}. */
-    private static Optional<String> stages(TenantSecrets secrets, String root) {
-        return secrets.read(root + ".stages")
-                .map(text -> text.lines()
-                        .filter(line -> !line.startsWith("#") && !line.endsWith(Stage.WITHDRAWN.toString()))
-                        .collect(Collectors.joining(", ", root + ": ", "")));
     }
 
     private static ClusterObject with(ClusterObject workload, String annotation, Optional<String> value) {

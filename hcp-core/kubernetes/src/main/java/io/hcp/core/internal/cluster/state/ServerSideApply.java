@@ -31,7 +31,11 @@ public record ServerSideApply(ObjectCache cache, ClusterObjects objects, Admitte
     }
 
     private ClusterObject store(Lease lease, ClusterObject fields, Optional<ClusterObject> live) {
-        ClusterObject stored = objects.apply(lease, withPrecondition(fields, live));
+        Optional<ClusterObject> immutable =
+                live.filter(found -> Boolean.TRUE.equals(found.tree().get("immutable"))
+                        && !found.object("data").equals(fields.object("data")));
+        immutable.ifPresent(found -> cache.delete(lease, found)); // Its data can only be replaced by creating it again.
+        ClusterObject stored = objects.apply(lease, withPrecondition(fields, live.filter(any -> immutable.isEmpty())));
         drift.applied(fields, stored);
         return stored;
     }

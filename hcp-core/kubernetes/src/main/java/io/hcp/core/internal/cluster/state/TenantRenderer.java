@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.state;
 
 import io.hcp.core.internal.blueprint.StoreAddress;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.KeyRollout;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
@@ -9,6 +10,7 @@ import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.render.SecretObjects;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.render.TenantObjects;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +78,8 @@ public final class TenantRenderer {
      * the API servers decrypt with the new key but do not yet encrypt with it.
      */
     public TenantRecord withKeyForReading(TenantRecord tenant) {
-        return KeyRollout.first(tenant, cache.secrets());
+        return KeyRollout.first(
+                tenant, cache.get(Kind.DEPLOYMENT, names.controlPlane()).map(DeploymentView::new), cache.secrets());
     }
 
     public synchronized void trim() {

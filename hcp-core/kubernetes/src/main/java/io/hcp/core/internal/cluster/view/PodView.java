@@ -2,11 +2,13 @@ package io.hcp.core.internal.cluster.view;
 
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -121,19 +123,28 @@ public record PodView(ClusterObject object) {
                 .map(volume -> volume.text("secret", "secretName").orElse(""))
                 .toList();
     }
-    /** Whether a volume or an environment variable refers to a Secret. */
-    public boolean refersToSecret(String name) {
-        return refersTo(name, object.object("spec"));
+    /** Returns the names of the Secrets in projected volumes. */
+    public List<String> projectedSecrets() {
+        return object.parts("spec", "volumes").stream()
+                .flatMap(volume -> volume.parts("projected", "sources").stream())
+                .flatMap(source -> source.text("secret", "name").stream())
+                .toList();
     }
 
-    private static boolean refersTo(String secret, @Nullable Object tree) {
+    /** Returns the names of all Secrets that volumes and environment variables refer to. */
+    public Set<String> secrets() {
+        return secrets(object.object("spec")).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private static Stream<String> secrets(@Nullable Object tree) {
         if (tree instanceof Map<?, ?> fields) {
-            return secret.equals(fields.get("secretName"))
-                    || Stream.of("secretRef", "secretKeyRef")
-                            .anyMatch(key -> fields.get(key) instanceof Map<?, ?> reference
-                                    && secret.equals(reference.get("name")))
-                    || fields.values().stream().anyMatch(inner -> refersTo(secret, inner));
+            Stream<String> named = Stream.concat(
+                    Stream.of(Models.text(fields, "secretName")),
+                    Stream.of("secret", "secretRef", "secretKeyRef").map(key -> Models.text(fields, key, "name")));
+            return Stream.concat(
+                    named.filter(name -> !name.isEmpty()),
+                    fields.values().stream().flatMap(PodView::secrets));
         }
-        return tree instanceof List<?> items && items.stream().anyMatch(item -> refersTo(secret, item));
+        return tree instanceof List<?> items ? items.stream().flatMap(PodView::secrets) : Stream.empty();
     }
 }
