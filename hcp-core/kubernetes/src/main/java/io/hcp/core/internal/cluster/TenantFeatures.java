@@ -15,6 +15,7 @@ import io.hcp.core.internal.cluster.certificates.NamedCertificates;
 import io.hcp.core.internal.cluster.certificates.SecretExposure;
 import io.hcp.core.internal.cluster.certificates.ServedCertificates;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
+import io.hcp.core.internal.cluster.consistency.ReplicaInvariants;
 import io.hcp.core.internal.cluster.controller.ManagedTenant;
 import io.hcp.core.internal.cluster.controller.TenantConditions;
 import io.hcp.core.internal.cluster.controller.TenantHealthCheck;
@@ -79,6 +80,7 @@ import io.hcp.core.internal.cluster.upgrade.UpgradeObserver;
 import io.hcp.core.internal.cluster.upgrade.UpgradePlanner;
 import io.hcp.core.internal.cluster.upgrade.UpgradePreflight;
 import io.hcp.core.internal.cluster.upgrade.UpgradeSteps;
+import java.util.List;
 
 /**
  * Wires up the features of one tenant, such as provisioning, rotation and deletion. Each feature is built from
@@ -133,7 +135,12 @@ final class TenantFeatures implements ManagedTenant {
                 b.cluster.pods(), b.time, b.resource, b.cache, b.workloads, b.certificates, b.stores);
         data = new DataCheck(
                 b.resource, b.cache, b.dataRecords, connections, b.watch, b.cache.newValue(), b.cache.newValue());
-        contexts = new StepContext.Factory(b.resource, b.renderer, b.applier, b.journal, data);
+        contexts = new StepContext.Factory(
+                b.resource,
+                b.renderer,
+                b.applier,
+                b.journal,
+                List.of(data, new ReplicaInvariants(b.cluster, b.names, b.cache)));
         EtcdSteps etcd = etcd(b, connections);
         var space = new EtcdSpaceMonitor(b.time, b.resource, b.workloads, b.journal, connections, b.cache.newValue());
         var members = new MemberReadiness(b.resource, b.cache, b.workloads, b.status);
@@ -148,7 +155,7 @@ final class TenantFeatures implements ManagedTenant {
                 certificates,
                 new DataStoreSteps(b.stores, b.workloads),
                 new EtcdPlanner(etcd, space),
-                new ControlPlaneSteps(b.applier, b.images, certificates, b.rollout, b.apiServers),
+                new ControlPlaneSteps(b.images, certificates, b.rollout, b.apiServers),
                 new ReadinessSteps(b.rollout, b.apiServers, etcd.starter(), served, members, exposure, kms),
                 new BootstrapSteps(b.cache, b.journal, b.apiServers, probe, etcd.starter(), authorities, credentials),
                 quota,

@@ -13,7 +13,6 @@ import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
 import io.hcp.core.internal.cluster.rollout.ImageTrial;
 import io.hcp.core.internal.cluster.rollout.Rollout;
-import io.hcp.core.internal.cluster.state.ServerSideApply;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.ClusterStep.Downtime;
@@ -34,11 +33,7 @@ import java.util.function.Consumer;
  * pods.
  */
 public record ControlPlaneSteps(
-        ServerSideApply applier,
-        ImageTrial images,
-        CertificateSteps certificates,
-        Rollout rollout,
-        ApiServers apiServers) {
+        ImageTrial images, CertificateSteps certificates, Rollout rollout, ApiServers apiServers) {
     /**
      * Adds the steps that start the control plane, replace its pods, or repair its objects.
      *
@@ -167,7 +162,7 @@ public record ControlPlaneSteps(
             DesiredObjects desired = context.desired();
             List<String> repaired = new ArrayList<>();
             for (ClusterObject object : desired.all()) {
-                if (!desired.services().contains(object) && applier.repair(context.lease(), object)) {
+                if (!desired.services().contains(object) && context.repair(object)) {
                     repaired.add(object.id());
                 }
             }

@@ -40,15 +40,15 @@ public final class StepContext {
         private final TenantRenderer renderer;
         private final ServerSideApply applier;
         private final ClusterJournal journal;
-        private final WriteGuard guard;
+        private final List<WriteGuard> guards;
 
         public Factory(
                 TenantResourceClient resource,
                 TenantRenderer renderer,
                 ServerSideApply applier,
                 ClusterJournal journal,
-                WriteGuard guard) {
-            this.guard = guard;
+                List<WriteGuard> guards) {
+            this.guards = List.copyOf(guards);
             this.resource = resource;
             this.renderer = renderer;
             this.applier = applier;
@@ -149,8 +149,14 @@ public final class StepContext {
 
     @CanIgnoreReturnValue
     public ClusterObject apply(ClusterObject fields) {
-        tenant.guard.beforeWrite(this, fields);
+        tenant.guards.forEach(guard -> guard.beforeWrite(this, fields));
         return tenant.applier.apply(lease, fields);
+    }
+
+    /** Like {@link #apply}, and returns whether the stored object has changed. */
+    public boolean repair(ClusterObject fields) {
+        tenant.guards.forEach(guard -> guard.beforeWrite(this, fields));
+        return tenant.applier.repair(lease, fields);
     }
 
     @CanIgnoreReturnValue

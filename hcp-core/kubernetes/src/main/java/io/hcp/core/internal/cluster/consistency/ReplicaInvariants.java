@@ -1,0 +1,122 @@
+package io.hcp.core.internal.cluster.consistency;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Component;
+import io.hcp.core.internal.blueprint.EncryptionFile;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.plan.Drift;
+import io.hcp.core.internal.cluster.render.ContainerFiles;
+import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.state.ObjectCache;
+import io.hcp.core.internal.cluster.state.SecretOwners;
+import io.hcp.core.internal.cluster.step.StepContext;
+import io.hcp.core.internal.cluster.step.WriteGuard;
+import io.hcp.core.internal.cluster.view.DeploymentView;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.spec.TenantRecord;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Checks each new pod template of the replicas before it is written. The planners should never ask for one that fails
+ * here. So these checks read the rendered objects, and share no logic with the planners.
+ */
+public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectCache cache) implements WriteGuard {
+    private static final Pattern PROVIDER =
+            Pattern.compile("(?m)^[\\s-]*\"?(identity|kms|secretbox|aesgcm|aescbc)\"?:");
+    private static final String CONFIG = ContainerFiles.key("config/" + EncryptionFile.NAME);
+
+    @Override
+    public void beforeWrite(StepContext context, ClusterObject object) {
+        if (object.kind().equals(Kind.SECRET) && object.name().equals(names.files(Component.KUBE_APISERVER))) {
+            requireStillEncrypted(context, object);
+        } else if (object.kind().equals(Kind.DEPLOYMENT) && object.name().equals(names.controlPlane())) {
+            Optional<ClusterObject> live = cache.get(object.id());
+            if (live.filter(found -> !Drift.isRoll(Drift.between(object.tree(), found.tree())))
+                    .isEmpty()) {
+                PodView template = new DeploymentView(object).template();
+                requireNoForeignSecret(template);
+                requireEncryption(context.record(), template, live.map(found -> new DeploymentView(found).template()));
+            }
+        }
+    }
+
+    private void requireNoForeignSecret(PodView template) {
+        Set<String> others = new TreeSet<>(template.secrets());
+        others.removeAll(cache.secrets().secrets().keySet());
+        List<ClusterObject> stores = others.isEmpty() ? List.of() : SecretOwners.stores(cluster);
+        for (String name : others) {
+            cluster.objects()
+                    .get(Kind.SECRET, name)
+                    .flatMap(secret -> SecretOwners.any(secret, stores))
+                    .ifPresent(owner -> {
+                        throw new HcpException(
+                                ErrorKind.BLOCKED,
+                                "the replicas of tenant \"%s\" would get Secret %s, which belongs to %s"
+                                        .formatted(names.tenant(), name, owner),
+                                "remove that Secret from the spec");
+                    });
+        }
+    }
+
+    private void requireEncryption(TenantRecord tenant, PodView template, Optional<PodView> live) {
+        if (tenant.encryption().resources().isEmpty()) {
+            return;
+        }
+        String config = cache.secrets().encryptionConfig(template).orElse("");
+        List<String> missing = tenant.encryption().keys().stream()
+                .filter(key -> !Pattern.compile("name: \"?" + Pattern.quote(key) + "\\b")
+                        .matcher(config)
+                        .find())
+                .toList();
+        if (!missing.isEmpty()) {
+            throw violation("would lack the encryption keys " + String.join(", ", missing));
+        }
+        // When encryption is turned on, one rollout only distributes the key.
+        boolean isTurnedOn = live.filter(found ->
+                        !encrypts(cache.secrets().encryptionConfig(found).orElse("")))
+                .isPresent();
+        if (asksForEncryption(tenant) && !encrypts(config) && !isTurnedOn) {
+            throw violation("would store objects unencrypted");
+        }
+    }
+
+    /** Replicas of earlier render revisions mount this Secret, and read it again when they restart. */
+    private void requireStillEncrypted(StepContext context, ClusterObject secret) {
+        boolean encrypted = cache.get(Kind.DEPLOYMENT, names.controlPlane())
+                .flatMap(live -> cache.secrets().encryptionConfig(new DeploymentView(live).template()))
+                .filter(ReplicaInvariants::encrypts)
+                .isPresent();
+        String next = new String(
+                Base64.getDecoder().decode(secret.text("data", CONFIG).orElse("")), StandardCharsets.UTF_8);
+        if (encrypted && !encrypts(next) && asksForEncryption(context.record())) {
+            throw violation("would store objects unencrypted");
+        }
+    }
+
+    private static boolean asksForEncryption(TenantRecord tenant) {
+        return tenant.spec().kubernetes().encryptionAtRest().isPresent();
+    }
+
+    private static boolean encrypts(String config) {
+        Matcher first = PROVIDER.matcher(config);
+        return first.find() && !first.group(1).equals("identity");
+    }
+
+    /** The engine plans again after this error, which helps if a Secret was changed after planning. */
+    private HcpException violation(String what) {
+        return new HcpException(
+                ErrorKind.CONFLICT,
+                "new replicas of tenant \"%s\" %s, so they were not started".formatted(names.tenant(), what),
+                "reconcile the tenant; if the error persists, report it as a defect of hcp");
+    }
+}
