@@ -22,20 +22,23 @@ final class ApiServerInPod {
 
     private ApiServerInPod() {}
 
-    static Answer answer(UnderWorld world, ClusterObject pod) {
+    static String version(ClusterObject pod) {
         String image = pod.objects("spec", "containers").stream()
                 .filter(container -> "kube-apiserver".equals(container.get("name")))
                 .map(container -> String.valueOf(container.get("image")))
                 .findFirst()
                 .orElse("");
-        String version = VERSION.matcher(image)
+        return VERSION.matcher(image)
                 .results()
                 .map(found -> found.group(1))
                 .findFirst()
                 .orElse("");
+    }
+
+    static Answer answer(UnderWorld world, ClusterObject pod) {
         boolean allowed = etcdUser(pod).map(world.etcd()::letWrite).orElse(true);
         String certificate = shown(world, pod, PodTopology.PORTS.apiServer()).orElse("");
-        return new Answer(true, allowed, version, certificate, allowed);
+        return new Answer(true, allowed, version(pod), certificate, allowed);
     }
 
     /**
@@ -77,36 +80,25 @@ final class ApiServerInPod {
     }
 
     private static boolean accepts(UnderWorld world, ClusterObject pod, CertificateAuthority authority) {
-        return file(world, pod, "pki.ca-bundle.crt")
-                .orElseGet(() -> first(world, pod))
-                .contains(authority.credential().certificatePem());
+        return trustBundle(world, pod).contains(authority.credential().certificatePem());
     }
 
-    /**
-     * Returns the certificate in the tenant's CA Secret. This is the fallback if the API server's Secret was deleted,
-     * because a real pod would still have the files of the deleted Secret.
-     */
-    private static String first(UnderWorld world, ClusterObject pod) {
-        return text(world, pod, "-ca", "tls.crt").orElse("");
+    /** The API server reloads this file. If its Secret is lost, the pod keeps the file that it has. */
+    private static String trustBundle(UnderWorld world, ClusterObject pod) {
+        return world.get(Kind.SECRET, pod.label("hcp.io/tenant").orElse("") + "-apiserver")
+                .flatMap(secret -> secret.text("data", "pki.ca-bundle.crt"))
+                .map(encoded -> new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8))
+                .or(() -> world.apiServers().file(pod, "pki/ca-bundle.crt"))
+                .orElse("");
     }
 
     /** Returns the IDs of the keys with which the API server verifies ServiceAccount tokens. */
     static List<String> tokenKeys(UnderWorld world, ClusterObject pod, TenantPki authorities) {
-        String accepted = file(world, pod, "pki.sa.pub").orElse("");
+        String accepted = world.apiServers().file(pod, "pki/sa.pub").orElse("");
         return authorities.serviceAccountKeys().all().stream()
                 .map(Generation::value)
                 .filter(key -> accepted.contains(key.publicKeyPem()))
                 .map(ServiceAccountKey::keyId)
                 .toList();
-    }
-
-    private static Optional<String> file(UnderWorld world, ClusterObject pod, String key) {
-        return text(world, pod, "-apiserver", key);
-    }
-
-    private static Optional<String> text(UnderWorld world, ClusterObject pod, String suffix, String key) {
-        return world.get(Kind.SECRET, pod.label("hcp.io/tenant").orElse("") + suffix)
-                .flatMap(secret -> secret.text("data", key))
-                .map(encoded -> new String(Base64.getMimeDecoder().decode(encoded), StandardCharsets.UTF_8));
     }
 }

@@ -133,7 +133,9 @@ final class FakeUnderPods implements Pods {
                 () -> ApiServerInPod.tokenKeys(world, pod, authorities));
         return (method, path, body, headers) -> path.equals(ControllerLease.PATH)
                 ? ControllerLease.read(world, tenant)
-                : objects.send(method, path, body, headers);
+                : world.apiServers()
+                        .answer(pod, method, path)
+                        .orElseGet(() -> objects.send(method, path, body, headers));
     }
 
     private void tell(String pod, TenantObject object) {

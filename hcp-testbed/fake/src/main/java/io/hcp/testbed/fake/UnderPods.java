@@ -135,6 +135,7 @@ public final class UnderPods {
             return Optional.of("pods \"%s\" is forbidden: %s".formatted(name, refusal.get()));
         }
         world.entries().place(pod.with(node(pod).orElse(null), "spec", "nodeName"));
+        boolean unused = world.apiServers().start(pod);
         return Optional.empty();
     }
 
@@ -225,7 +226,8 @@ public final class UnderPods {
      * its etcd has no quorum.
      */
     boolean isUp(ClusterObject pod) {
-        return !world.isBroken(pod)
+        return world.apiServers().start(pod)
+                && !world.isBroken(pod)
                 && !world.time().instant().isBefore(readyFrom(pod))
                 && isScheduled(pod)
                 && containers(pod).stream().noneMatch(container -> isMissing(pod, container) || ends(container));

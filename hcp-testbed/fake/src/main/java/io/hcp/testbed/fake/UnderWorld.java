@@ -48,6 +48,7 @@ public final class UnderWorld {
     private Predicate<String> absent = pod -> false;
     private final FakeLoads loads = new FakeLoads();
     private final InsideTenants inside = new InsideTenants();
+    private final RunningApiServers apiServers = new RunningApiServers(this);
     private final FakeEtcd etcd;
     private final OwnEtcds ownEtcds;
     private final UnderApiServer api;
@@ -265,6 +266,11 @@ public final class UnderWorld {
     /** Returns the Service simulation, which assigns addresses and node ports. */
     public UnderServices services() {
         return controllers.services();
+    }
+
+    /** Returns the API servers of the tenants' replicas. */
+    public RunningApiServers apiServers() {
+        return apiServers;
     }
 
     /** Returns the simulated load of the tenants. */
