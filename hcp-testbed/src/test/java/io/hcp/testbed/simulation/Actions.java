@@ -1,10 +1,13 @@
 package io.hcp.testbed.simulation;
 
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.fake.UnderWorld;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 
 /** Executes the steps of a history. */
 record Actions(UnderWorld world, Calls calls, Commands commands) {
@@ -46,6 +49,18 @@ record Actions(UnderWorld world, Calls calls, Commands commands) {
             case SET_CLOCK -> setClock(process, choice);
             case FAULT -> fault(process, choice);
             case SUSPEND -> suspend(process, choice);
+            case CHANGE_FEATURE ->
+                choice.nextBoolean() ? calls.changeFeature(process, choice) : commands.changeFeature(choice);
+            case ROTATE -> choice.nextBoolean() ? calls.rotate(process, choice) : commands.requestRotation(choice);
+            case CONTROL_ROTATION -> calls.controlRotation(process, choice);
+            case UPGRADE -> choice.nextBoolean() ? calls.upgrade(process, choice) : commands.requestUpgrade(choice);
+            case BREAK_RELEASE -> breakRelease(choice);
+            case RESTART_CONTAINER -> commands.restartContainer(choice);
+            case OLDER_COPY -> commands.backups().restoreOlder(choice);
+            case KUBECTL_FOREIGN_SECRET -> commands.applyForeignSecret();
+            case REPLACE_SIGNER -> commands.replaceSigner();
+            case ADOPTION -> calls.adoption(process, choice);
+            case BUCKET -> calls.snapshot(process);
         };
     }
 
@@ -53,6 +68,17 @@ record Actions(UnderWorld world, Calls calls, Commands commands) {
         String part = History.oneOf(List.of("v1.36", "etcd", "none"), choice);
         world.pods().lackImages(image -> image.contains(part));
         return part;
+    }
+
+    /** Breaks a release that no replica runs yet. */
+    private String breakRelease(Random choice) {
+        String image = "kube-apiserver:v" + History.oneOf(Platform.VERSIONS, choice);
+        Predicate<ClusterObject> runsIt = pod -> new PodView(pod).isReplica() && new PodView(pod).mentions(image);
+        if (new Administrator(world).all(Kind.POD).stream().anyMatch(runsIt)) {
+            return NOTHING;
+        }
+        world.breakPods(runsIt);
+        return image;
     }
 
     private static String setClock(SimulatedProcess process, Random choice) {

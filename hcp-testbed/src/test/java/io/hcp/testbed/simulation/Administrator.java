@@ -26,9 +26,10 @@ record Administrator(UnderWorld world) {
     }
 
     void apply(TenantControlPlane tenant) {
-        // An object from a backup has no field managers, so that applying would not remove the invalid gate.
+        // An object from a backup has no field managers, so that applying would not remove the invalid fields.
         Optional.ofNullable(world.objects().get(Kind.TENANT + " " + tenant.name()))
-                .ifPresent(found -> update(found.with(null, "spec", "kubernetes", "featureGates")));
+                .ifPresent(found -> update(found.with(null, "spec", "kubernetes", "featureGates")
+                        .with(null, "spec", "networkProfile", "namedCertificates")));
         world.applyAsOther(new ClusterObject(Kind.TENANT, TenantSchema.TENANT.write(tenant))
                 .with("tenants", "metadata", "namespace"));
     }

@@ -4,9 +4,12 @@ import static io.hcp.testbed.simulation.Platform.NAME;
 
 import io.hcp.api.ControlPlane;
 import io.hcp.api.Operation;
+import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.Upgrade;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotFile;
+import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.testbed.fake.ServingCertificate;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +38,14 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
     }
 
     String apply(SimulatedProcess process, Random choice) {
-        String change = platform.change(choice);
+        return apply(process, choice, platform.change(choice));
+    }
+
+    String changeFeature(SimulatedProcess process, Random choice) {
+        return apply(process, choice, platform.changeFeature(choice));
+    }
+
+    private String apply(SimulatedProcess process, Random choice, String change) {
         TenantControlPlane tenant = platform.tenant();
         return call(process, choice.nextBoolean() ? hcp -> hcp.apply(tenant) : hcp -> hcp.apply(hcp.plan(tenant)))
                 + change;
@@ -64,10 +74,7 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
     }
 
     String snapshot(SimulatedProcess process) {
-        return call(
-                process,
-                hcp -> hcp.get(NAME)
-                        .ifPresent(tenant -> snapshots.directory().take(tenant, SnapshotFiles.KEY.recipient())));
+        return call(process, hcp -> hcp.get(NAME).ifPresent(snapshots::take));
     }
 
     String restore(SimulatedProcess process, Random choice) {
@@ -106,5 +113,50 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
         return choice.nextBoolean()
                 ? call(process, hcp -> hcp.apply(platform.store(Platform.STORE))) + "apply"
                 : call(process, hcp -> hcp.deleteDataStore(Platform.STORE)) + "delete";
+    }
+
+    String rotate(SimulatedProcess process, Random choice) {
+        Rotation rotation = Rotation.builder().revoke(choice.nextBoolean()).build();
+        Rotation brief =
+                rotation.revoke() ? rotation : rotation.withOverlap(Duration.ofSeconds(choice.nextInt(2) * 60L));
+        return call(process, hcp -> hcp.rotations().start(NAME, brief))
+                + (rotation.revoke() ? "revoking" : "with an overlap");
+    }
+
+    String controlRotation(SimulatedProcess process, Random choice) {
+        TenantRotation.Action action = History.oneOf(List.of(TenantRotation.Action.values()), choice);
+        return call(process, hcp -> {
+                    switch (action) {
+                        case PAUSE -> hcp.rotations().pause(NAME);
+                        case RESUME -> hcp.rotations().resume(NAME);
+                        case TAKE_BACK -> hcp.rotations().takeBack(NAME);
+                        case WITHDRAW_NOW -> hcp.rotations().withdrawNow(NAME);
+                    }
+                })
+                + action;
+    }
+
+    String upgrade(SimulatedProcess process, Random choice) {
+        Upgrade upgrade = platform.upgrade(choice);
+        return call(process, hcp -> hcp.upgrades().start(NAME, upgrade)) + upgrade.version();
+    }
+
+    String adoption(SimulatedProcess process, Random choice) {
+        if (!model.hasKamaji()) {
+            return Actions.NOTHING;
+        }
+        return switch (choice.nextInt(3)) {
+            case 0 -> adopt(process);
+            case 1 -> confirm(process);
+            default -> call(process, hcp -> hcp.adoptions().handBack(NAME)) + "hand back";
+        };
+    }
+
+    String adopt(SimulatedProcess process) {
+        return call(process, hcp -> hcp.adoptions().start(platform.ofKamaji())) + "adopt";
+    }
+
+    String confirm(SimulatedProcess process) {
+        return call(process, hcp -> hcp.adoptions().confirm(NAME)) + "confirm the adoption";
     }
 }

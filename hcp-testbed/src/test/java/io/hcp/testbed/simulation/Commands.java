@@ -7,10 +7,11 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ final class Commands {
     static final List<Kind> REQUESTS =
             List.of(Kind.SNAPSHOT, Kind.OPERATION, Kind.SNAPSHOT_SCHEDULE, Kind.KUBECONFIG, Kind.JOIN_TOKEN);
 
+    static final String MANIFESTS = "manifests";
     private static final String COPY = "drill";
     private static final List<Kind> OWNED = List.of(
             Kind.SECRET,
@@ -36,7 +38,7 @@ final class Commands {
     private final Administrator administrator;
     private final Platform platform;
     private final Model model;
-    private final Map<String, ClusterObject> deletedKeys = new TreeMap<>();
+    private final Backups backups;
     private int requests;
 
     Commands(UnderWorld world, Platform platform, Model model) {
@@ -44,20 +46,25 @@ final class Commands {
         this.administrator = new Administrator(world);
         this.platform = platform;
         this.model = model;
+        this.backups = new Backups(world, model);
         byte[] identity = SnapshotFiles.KEY.identity().getBytes(StandardCharsets.UTF_8);
         world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "key")
                 .with(Base64.getEncoder().encodeToString(identity), "data", "identity"));
+        world.applyAsOther(ClusterObject.named(Kind.CONFIG_MAP, "tenants", MANIFESTS)
+                .with(
+                        "{apiVersion: v1, kind: ConfigMap, metadata: {name: settings, namespace: default}}",
+                        "data",
+                        "settings.yaml"));
     }
 
-    /** Returns backups of the deleted Secrets that held CAs and keys. */
-    Collection<ClusterObject> deletedKeys() {
-        return deletedKeys.values();
+    Backups backups() {
+        return backups;
     }
 
     /** Applies the specs in Git and prunes the neighbour's copy, as GitOps would. */
     void sync() {
         administrator.apply(platform.store(Platform.STORE));
-        if (model.tenant().filter(ClusterObject::isDeleting).isEmpty()) {
+        if (model.tenant().filter(ClusterObject::isDeleting).isEmpty() && !model.hasKamaji()) {
             administrator.apply(platform.tenant());
         }
         world.destroy(Kind.TENANT + " " + COPY, DeletionPropagation.FOREGROUND);
@@ -71,6 +78,49 @@ final class Commands {
 
     String applyInvalid() {
         administrator.apply(platform.tenant().withKubernetes(k -> k.putFeatureGate("NoSuchGate", true)));
+        return "";
+    }
+
+    String changeFeature(Random choice) {
+        String change = platform.changeFeature(choice);
+        administrator.apply(platform.tenant());
+        return change;
+    }
+
+    String applyForeignSecret() {
+        administrator.apply(platform.tenant().withNetworkProfile(n -> n.addNamedCertificate("globe-ca")));
+        return "";
+    }
+
+    String requestRotation(Random choice) {
+        return request(
+                Kind.OPERATION,
+                Map.of("rotate", choice.nextBoolean() ? Map.of("revoke", true) : Map.of("overlap", "1m")));
+    }
+
+    String requestUpgrade(Random choice) {
+        String version = platform.upgrade(choice).version().toString();
+        return request(
+                        Kind.OPERATION,
+                        Map.of(
+                                "upgrade",
+                                Map.of("version", version, "snapshotRecipient", SnapshotFiles.KEY.recipient())))
+                + " " + version;
+    }
+
+    String restartContainer(Random choice) {
+        Optional<ClusterObject> pod = ofTenant(Kind.POD, choice).filter(found -> new PodView(found).isReplica());
+        pod.ifPresent(world.apiServers()::restart);
+        return pod.map(ClusterObject::name).orElse(NOTHING);
+    }
+
+    /** Changes the passwords of a DataStore's tenants. */
+    String replaceSigner() {
+        String signer = Platform.signer(Platform.STORE);
+        if (!world.objects().containsKey(Kind.SECRET + " " + signer)) {
+            return NOTHING;
+        }
+        SharingWorld.provideAuthority(world, signer);
         return "";
     }
 
@@ -103,9 +153,7 @@ final class Commands {
         }
         ClusterObject object = found.get();
         DeletionPropagation mode = History.oneOf(List.of(DeletionPropagation.values()), choice);
-        if (TenantSecrets.isIrreplaceable(object)) {
-            deletedKeys.put(object.id(), object);
-        }
+        backups.beforeLoss(object);
         world.destroy(object.id(), mode);
         return object.id() + " " + mode;
     }
@@ -114,7 +162,8 @@ final class Commands {
     String editObject(Random choice) {
         Kind kind = History.oneOf(List.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.SECRET), choice);
         return ofTenant(kind, choice)
-                .filter(object -> !TenantSecrets.isIrreplaceable(object))
+                .filter(object ->
+                        !TenantSecrets.isIrreplaceable(object) && !object.tree().containsKey("immutable"))
                 .map(object -> {
                     administrator.update(
                             kind.equals(Kind.SECRET) ? object.with(null, "data") : object.with(0L, "spec", "replicas"));

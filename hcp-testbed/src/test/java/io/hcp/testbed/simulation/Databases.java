@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import io.grpc.Server;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
@@ -8,9 +9,13 @@ import io.hcp.api.etcd.EtcdKeys;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
+import io.hcp.api.postgresql.PostgresqlAccess;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlClient.Part;
 import io.hcp.api.postgresql.PostgresqlConnector;
+import io.hcp.api.postgresql.PostgresqlPassword;
+import io.hcp.testbed.contract.ContractEtcd;
 import io.hcp.testbed.fake.FakeEtcd;
 import io.hcp.testbed.fake.VirtualTime;
 import java.util.HashMap;
@@ -21,16 +26,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A PostgreSQL server in memory. As with kine, each database behaves like an etcd. */
 final class Databases implements PostgresqlConnector {
     private static final KeyValue FIRST_OBJECT =
             new KeyValue(Octets.utf8("/registry/namespaces/default"), Octets.utf8("{}"), 0);
 
+    /** The fake etcd needs a certificate even where PostgreSQL does not. */
+    private static final EtcdIdentity WITH_PASSWORD = ContractEtcd.identity(ContractEtcd.newAuthority(), "tenant");
+
     private final VirtualTime time;
     private final Map<String, FakeEtcd> databases = new HashMap<>();
     private final Map<String, String> owners = new HashMap<>();
     private final Set<String> admitted = new HashSet<>();
+    /** The roles with passwords that may log in, by tenant id. */
+    private final Map<String, Set<String>> logins = new HashMap<>();
 
     Databases(VirtualTime time) {
         this.time = time;
@@ -48,6 +59,15 @@ final class Databases implements PostgresqlConnector {
 
     @Override
     public PostgresqlClient connect(PostgresqlAddress address) {
+        return new Client(address);
+    }
+
+    @Override
+    public PostgresqlClient connect(PostgresqlAddress address, PostgresqlPassword password) {
+        if (logins.containsKey(address.database())
+                && !logins.get(address.database()).contains(password.role())) {
+            throw new HcpException(ErrorKind.IO, "password authentication failed for " + password.role(), "try again");
+        }
         return new Client(address);
     }
 
@@ -87,6 +107,26 @@ final class Databases implements PostgresqlConnector {
         }
 
         @Override
+        public void admit(String tenantId, PostgresqlPassword login) {
+            admit(tenantId);
+            logins.computeIfAbsent(tenantId, id -> new TreeSet<>()).add(login.role());
+        }
+
+        @Override
+        public PostgresqlAccess access(String tenantId) {
+            Part part = look(tenantId);
+            return new PostgresqlAccess(
+                    part,
+                    part.admitted() ? List.copyOf(logins.getOrDefault(tenantId, Set.of(tenantId))) : List.of(),
+                    false);
+        }
+
+        @Override
+        public void revokeOthers(String tenantId, String kept) {
+            logins.getOrDefault(tenantId, new TreeSet<>()).retainAll(Set.of(kept));
+        }
+
+        @Override
         public boolean notesOwners() {
             return true;
         }
@@ -106,11 +146,13 @@ final class Databases implements PostgresqlConnector {
         @Override
         public void exclude(String tenantId) {
             admitted.remove(tenantId);
+            logins.remove(tenantId);
         }
 
         @Override
         public void remove(String tenantId) {
             admitted.remove(tenantId);
+            logins.remove(tenantId);
             databases.remove(tenantId);
             owners.remove(tenantId);
         }
@@ -118,7 +160,9 @@ final class Databases implements PostgresqlConnector {
         @Override
         public EtcdKeys keys() {
             FakeEtcd database = entered();
-            EtcdIdentity identity = new EtcdIdentity(address.certificate(), address.key());
+            EtcdIdentity identity = address.certificate().isEmpty()
+                    ? WITH_PASSWORD
+                    : new EtcdIdentity(address.certificate(), address.key());
             return database.connector()
                     .connect(EtcdAddress.of(database.endpoints(), address.trustBundle(), identity))
                     .keys();

@@ -26,10 +26,18 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         ONE_MEMBER,
         THREE_MEMBERS,
         SHARED,
-        POSTGRESQL;
+        POSTGRESQL,
+        /** PostgreSQL with password logins. */
+        PASSWORDS,
+        /** A shared etcd, with a tenant whose adoption from Kamaji is not confirmed yet. */
+        ADOPTED;
 
         boolean isShared() {
-            return this == SHARED || this == POSTGRESQL;
+            return this != ONE_MEMBER && this != THREE_MEMBERS;
+        }
+
+        boolean isPostgresql() {
+            return this == POSTGRESQL || this == PASSWORDS;
         }
     }
 
@@ -65,7 +73,19 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         LOSE_IMAGES,
         SET_CLOCK,
         FAULT,
-        SUSPEND
+        SUSPEND,
+        CHANGE_FEATURE,
+        ROTATE,
+        CONTROL_ROTATION,
+        UPGRADE,
+        BREAK_RELEASE,
+        RESTART_CONTAINER,
+        OLDER_COPY,
+        KUBECTL_FOREIGN_SECRET,
+        REPLACE_SIGNER,
+        ADOPTION,
+        /** Takes a snapshot. A history with this action keeps all its snapshots in a bucket. */
+        BUCKET
     }
 
     /**
@@ -79,7 +99,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
     /** Returns a random history. Each omits most actions, so that the remaining ones interact more often. */
     public static History random(long seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        List<Action> actions = new ArrayList<>(List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT));
+        List<Action> actions = new ArrayList<>(
+                List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT, Action.CHANGE_FEATURE));
         Stream.of(Action.values()).filter(any -> random.nextInt(3) == 0).forEach(actions::add);
         boolean restores = actions.contains(Action.RESTORE) || actions.contains(Action.KUBECTL_RESTORE);
         return new History(
@@ -92,6 +113,10 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                                         oneOf(actions, random), random.nextInt(10_000), oneOf(PAUSES, random))))
                         .limit(STEPS)
                         .toList());
+    }
+
+    boolean has(Action action) {
+        return steps.stream().anyMatch(step -> step.action() == action);
     }
 
     static <T> T oneOf(List<T> values, Random random) {

@@ -9,8 +9,12 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.testbed.cluster.KamajiWorld;
+import io.hcp.testbed.fake.FakeApiServer;
 import io.hcp.testbed.fake.FakeEtcd;
 import io.hcp.testbed.fake.ServingCertificate;
+import io.hcp.testbed.fake.StoredSecrets;
+import io.hcp.testbed.fake.StoredValue;
 import io.hcp.testbed.fake.UnderWorld;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -40,6 +44,9 @@ final class Model {
     private final Databases databases;
     private final History.Store store;
     private final List<Object> neighbour;
+    private final String id;
+    private final KeyInvariants keys;
+    private final StoredSecrets secrets;
 
     private final Set<String> acknowledged = new TreeSet<>();
     /** The data of the CA Secrets, by object id. */
@@ -60,10 +67,33 @@ final class Model {
         this.trace = trace;
         this.databases = databases;
         this.store = store;
+        this.id = store == History.Store.ADOPTED ? KamajiWorld.SCHEMA : ID;
+        this.keys = new KeyInvariants(world, trace);
+        String root = store.isShared() && !store.isPostgresql() ? "/" + id : "/registry";
+        this.secrets = new StoredSecrets(() -> datastores().stream().findFirst(), root + "/secrets/default/");
+        world.apiServers().serve(Platform.NAME, secrets);
         sharedPart(NEIGHBOUR_ID)
                 .orElseThrow()
                 .store(new KeyValue(Octets.utf8("/" + NEIGHBOUR_ID + "/pods/one"), Octets.utf8("neighbour"), 0));
         this.neighbour = neighbour();
+    }
+
+    /** Whether the tenant has served, and has not been deleted with its CAs since. */
+    boolean hasAuthorities() {
+        return !authorities.isEmpty();
+    }
+
+    /** Whether the tenant belongs to Kamaji, or can still be handed back. */
+    boolean hasKamaji() {
+        return world.objects().containsKey(KamajiWorld.RESOURCE);
+    }
+
+    void olderCopyRestored() {
+        keys.olderCopyRestored();
+        // The copy may have the marker of a restore that has ended since.
+        restoring = tenant().flatMap(resource -> new TenantResource(resource).recordAnnotation())
+                .flatMap(RecordAnnotation::restoring)
+                .or(() -> restoring);
     }
 
     void restoreRequested() {
@@ -105,25 +135,36 @@ final class Model {
             followDeletion();
             followRestore();
             checkCertificates();
+            keys.check(objects);
         } else if (!write) {
             return;
         }
         List<FakeEtcd> serving = serving();
-        serving.forEach(etcd -> {
-            Set<String> missing = new TreeSet<>(acknowledged);
-            etcd.entries(KeyRange.below(prefix()))
-                    .forEach(entry -> missing.remove(entry.value().text()));
-            Violation.require(
-                    missing.isEmpty(),
-                    "the tenant serves without acknowledged objects",
-                    () -> missing.size() + " of " + acknowledged.size());
-        });
+        serving.forEach(this::checkValues);
         if (write) {
             nextWrite = world.time().nanoTime() + BETWEEN_WRITES.toNanos();
             serving.stream()
                     .findFirst()
                     .filter(any -> !policies.contains("Delete"))
                     .ifPresent(this::write);
+        }
+    }
+
+    private void checkValues(FakeEtcd etcd) {
+        List<StoredValue> values = secrets.in(etcd);
+        Set<String> missing = new TreeSet<>(acknowledged);
+        values.forEach(value -> missing.remove(value.content()));
+        Violation.require(
+                missing.isEmpty(),
+                "the tenant serves without acknowledged objects",
+                () -> missing.size() + " of " + acknowledged.size());
+        for (FakeApiServer server : world.apiServers().ready(Platform.NAME)) {
+            Optional<StoredValue> unreadable =
+                    values.stream().filter(value -> !server.canRead(value)).findFirst();
+            Violation.require(
+                    unreadable.isEmpty(),
+                    "a replica cannot read an acknowledged object",
+                    () -> server + " " + unreadable);
         }
     }
 
@@ -138,14 +179,12 @@ final class Model {
         }
         String value = VALUE + world.time().nanoTime();
         if (!authorities.isEmpty()) {
-            etcd.store(new KeyValue(Octets.utf8(prefix() + value), Octets.utf8(value), 0));
+            List<FakeApiServer> servers = world.apiServers().ready(Platform.NAME);
+            secrets.store(
+                    etcd, servers.get(acknowledged.size() % servers.size()).write(value));
             acknowledged.add(value);
             trace.occurred("write acknowledged");
         }
-    }
-
-    private String prefix() {
-        return (store == History.Store.SHARED ? "/" + ID : "/registry") + "/pods/";
     }
 
     private Stream<ClusterObject> readyPods(String component) {
@@ -162,8 +201,12 @@ final class Model {
                 || readyPods(ObjectMetadata.CONTROL_PLANE).findAny().isEmpty()) {
             return List.of();
         }
+        return datastores();
+    }
+
+    private List<FakeEtcd> datastores() {
         return store.isShared()
-                ? sharedPart(ID).stream().toList()
+                ? sharedPart(id).stream().toList()
                 : readyPods(ObjectMetadata.ETCD)
                         .flatMap(pod -> world.etcdOfMember(pod.name()).stream())
                         .distinct()
@@ -172,7 +215,7 @@ final class Model {
 
     /** Returns the tenant's storage in the shared datastore, or empty if its API server cannot log in. */
     private Optional<FakeEtcd> sharedPart(String tenantId) {
-        return store == History.Store.POSTGRESQL
+        return store.isPostgresql()
                 ? databases.serve(tenantId)
                 : Optional.of(world.etcd()).filter(etcd -> etcd.users().containsKey(tenantId));
     }
@@ -205,6 +248,7 @@ final class Model {
     private void forget() {
         acknowledged.clear();
         authorities.clear();
+        keys.forget();
     }
 
     private void followRestore() {
@@ -260,7 +304,11 @@ final class Model {
                         .toList());
     }
 
-    void checkNeighbour() {
+    /** Checks what must hold once the tenant has converged. */
+    void checkAtTheEnd() {
+        keys.requireRepaired();
+        keys.check(world.objects());
+        snapshots.all().forEach(SnapshotFiles.Content::requireReadable);
         Violation.require(neighbour().equals(neighbour), "the neighbour was touched", () -> "globe");
     }
 }

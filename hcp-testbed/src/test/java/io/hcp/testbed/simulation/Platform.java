@@ -2,10 +2,16 @@ package io.hcp.testbed.simulation;
 
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.EncryptionProvider;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.PostgresqlLogin;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.Upgrade;
+import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -19,6 +25,8 @@ final class Platform {
     static final String STORE = "store";
     static final String NEIGHBOUR_STORE = "neighbours";
 
+    static final List<String> VERSIONS = List.of("1.35.9", "1.36.3", "1.37.2");
+
     private final UnderWorld world;
     private final History.Store kind;
     private TenantControlPlane tenant;
@@ -26,7 +34,9 @@ final class Platform {
     Platform(UnderWorld world, History history) {
         this.world = world;
         this.kind = history.store();
-        TenantControlPlane spec = SharingWorld.tenant(NAME, Model.ID)
+        TenantControlPlane spec = (kind == History.Store.ADOPTED
+                        ? KamajiWorld.ACME
+                        : SharingWorld.tenant(NAME, Model.ID))
                 .withLifecycle(
                         l -> l.deletionPolicy(history.policy()).snapshotRecipient(SnapshotFiles.KEY.recipient()));
         this.tenant = kind.isShared()
@@ -39,12 +49,25 @@ final class Platform {
         return tenant;
     }
 
+    /** Returns the spec with which the tenant can be adopted. */
+    TenantControlPlane ofKamaji() {
+        return KamajiWorld.ACME.withDataStore(d -> d.name(STORE)).withLifecycle(tenant.lifecycle());
+    }
+
     TenantControlPlane neighbour() {
         return SharingWorld.tenant("globe", Model.NEIGHBOUR_ID).withDataStore(d -> d.name(NEIGHBOUR_STORE));
     }
 
     DataStore store(String name) {
         DataStore.Builder store = DataStore.builder().name(name);
+        if (kind == History.Store.PASSWORDS) {
+            return store.postgresql(p -> p.server("postgresql.example:5432")
+                            .login(PostgresqlLogin.PASSWORD)
+                            .administrator("database-root")
+                            .serverCa("etcd-root")
+                            .signer(signer(name)))
+                    .build();
+        }
         return kind == History.Store.POSTGRESQL
                 ? store.postgresql(p -> p.server("postgresql.example:5432")
                                 .administrator("etcd-root")
@@ -56,6 +79,11 @@ final class Platform {
                         .build();
     }
 
+    /** Each DataStore has a signer of its own, so that the neighbour keeps its password. */
+    static String signer(String store) {
+        return store + "-signer";
+    }
+
     /**
      * Makes a random change that the CRD's transition rules allow. The simulated API server does not check those rules.
      */
@@ -65,7 +93,7 @@ final class Platform {
                 choice);
         tenant = switch (change) {
             case "no change" -> tenant;
-            case "upgrade" -> tenant.withKubernetesVersion("1.36.3");
+            case "upgrade" -> raised("1.36.3");
             case "three members" -> kind.isShared() ? tenant : tenant.withDataStore(d -> d.etcd(e -> e.members(3)));
             case "encryption" -> tenant.withKubernetes(k -> k.encryptionAtRest(e -> e.resources(List.of("secrets"))));
             case "flag" ->
@@ -74,5 +102,39 @@ final class Platform {
             default -> tenant.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.valueOf(change)));
         };
         return change;
+    }
+
+    /** Like {@link #change}, for the features that rotations and upgrades interact with. */
+    String changeFeature(Random choice) {
+        String change = History.oneOf(
+                List.of("version", "version", "secretbox", "aesgcm", "kms", "kms", "replicas", "manifests"), choice);
+        tenant = switch (change) {
+            case "version" -> raised(History.oneOf(VERSIONS, choice));
+            case "kms" ->
+                tenant.withControlPlane(p ->
+                                p.kmsPlugin(k -> k.image("example.com/kms:1").socket("/dev/shm/kms.sock")))
+                        .withKubernetes(k -> k.encryptionAtRest(e -> e.kms(true)));
+            case "replicas" -> tenant.withControlPlane(p -> p.replicas(2));
+            case "manifests" ->
+                tenant.withAddons(a -> a.manifests(List.of()).addManifest(m -> m.configMapName(Commands.MANIFESTS)));
+            default ->
+                tenant.withKubernetes(k -> k.encryptionAtRest(
+                        e -> e.provider(EncryptionProvider.valueOf(change.toUpperCase(Locale.ROOT)))));
+        };
+        return change.equals("version") ? "version " + tenant.kubernetesVersion() : change;
+    }
+
+    /** Chooses the version for a requested upgrade. Git gets it too, but is applied only later. */
+    Upgrade upgrade(Random choice) {
+        tenant = raised(History.oneOf(VERSIONS, choice));
+        return Upgrade.to(tenant.kubernetesVersion().toString());
+    }
+
+    private TenantControlPlane raised(String version) {
+        KubernetesVersion next = KubernetesVersion.parse(version);
+        if (next.compareTo(tenant.kubernetesVersion()) <= 0) {
+            return tenant;
+        }
+        return tenant.withKubernetesVersion(next).withLifecycle(l -> l.allowMultiMinorUpgrade(next.minor() > 36));
     }
 }

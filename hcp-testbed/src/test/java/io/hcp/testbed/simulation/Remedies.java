@@ -4,6 +4,7 @@ import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.testbed.fake.UnderWorld;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -18,6 +19,8 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
     private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-([-a-z0-9]+))");
     private static final Pattern LAST_SNAPSHOT =
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the tenant's final snapshot.* delete the TenantSnapshot");
+    private static final Pattern FAILED_OPERATION =
+            Pattern.compile("((?:TenantOperation|TenantSnapshot) [-a-z0-9]+)(?:, which has failed| is not done)");
     private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(?:=|: )(data-[-a-z0-9]+)?");
 
     /** The messages of the conditions that are false. */
@@ -34,12 +37,18 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
         Administrator administrator = new Administrator(world);
         String problem = problem(tenant);
         Matcher survivor = SURVIVOR.matcher(problem);
-        List<ClusterObject> keys = actions.commands().deletedKeys().stream()
-                .filter(key -> !world.objects().containsKey(key.id()))
-                .toList();
-        if (problem.matches("(?s).*Secret.*from a backup.*") && !keys.isEmpty()) {
-            keys.forEach(key -> administrator.restore(key, false));
+        if (problem.matches("(?s).*Secret.*from a (later )?backup.*")
+                && actions.commands().backups().restoreLatest(problem)) {
             return Optional.of("restore Secrets");
+        }
+        if (problem.contains("kubectl annotate tcp acme " + UpgradeState.ANNOTATION + "-")) {
+            administrator.update(tenant.withAnnotation(UpgradeState.ANNOTATION, null));
+            return Optional.of("try the release again");
+        }
+        Matcher operation = FAILED_OPERATION.matcher(problem);
+        if (operation.find()) {
+            world.destroy(operation.group(1));
+            return Optional.of("delete the failed request");
         }
 
         if (problem.contains("volume to a new claim")

@@ -10,7 +10,6 @@ import io.hcp.api.etcd.EtcdKeys;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlConnector;
 import io.hcp.core.HostedControlPlanes;
-import io.hcp.core.SnapshotDirectory;
 import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -87,7 +86,7 @@ final class SimulatedProcess {
             Scheduler scheduler,
             Random random,
             Trace trace,
-            SnapshotDirectory snapshots) {
+            SnapshotFiles snapshots) {
         this.world = world;
         this.databases = databases;
         this.cluster = world.open();
@@ -96,7 +95,7 @@ final class SimulatedProcess {
         this.trace = trace;
         this.hcp = HostedControlPlanes.on(new ClusterBackend(intercept(UnderCluster.class, cluster), time, random));
         time.later(Duration.ZERO, () -> {
-            hcp.maintain(snapshots);
+            snapshots.maintain(hcp);
             deliverEvents();
         });
     }

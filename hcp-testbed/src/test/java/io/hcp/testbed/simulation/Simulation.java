@@ -2,18 +2,23 @@ package io.hcp.testbed.simulation;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** One run of a history: two processes of the library, tenant acme with its clients, and a neighbour in a shared datastore. */
 public final class Simulation {
@@ -62,7 +67,7 @@ public final class Simulation {
     }
 
     public static Result run(History history) {
-        try (SnapshotFiles snapshots = new SnapshotFiles()) {
+        try (SnapshotFiles snapshots = new SnapshotFiles(history.has(History.Action.BUCKET))) {
             return new Simulation(history, snapshots).run();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -85,13 +90,19 @@ public final class Simulation {
     private void play() {
         IntStream.range(0, PROCESSES).forEach(i -> processes.add(start()));
         Platform platform = new Platform(world, history);
+        prepareStore();
         createNeighbour(platform);
         Model model = new Model(world, snapshots, trace, databases, history.store());
         Actions actions =
                 new Actions(world, new Calls(platform, model, snapshots), new Commands(world, platform, model));
-        converge(model, actions);
+        if (history.store() == History.Store.ADOPTED) {
+            adopt(platform, model, actions);
+        } else {
+            converge(model, actions);
+        }
         model.requireWrites();
         for (History.Step step : history.steps()) {
+            actions.commands().backups().take();
             int process = step.variant() % PROCESSES;
             String details = actions.run(
                     step.action(), new Random(new SplittableRandom(step.variant()).nextLong()), processes.get(process));
@@ -104,8 +115,27 @@ public final class Simulation {
         pass(BETWEEN_REMEDIES, model);
         processes.forEach(SimulatedProcess::heal);
         world.pods().lackImages(image -> false);
+        world.breakPods(pod -> false);
         converge(model, actions);
-        model.checkNeighbour();
+        model.checkAtTheEnd();
+    }
+
+    private void prepareStore() {
+        if (history.store() == History.Store.PASSWORDS) {
+            Stream.of(Platform.STORE, Platform.NEIGHBOUR_STORE)
+                    .forEach(store -> SharingWorld.provideAuthority(world, Platform.signer(store)));
+            String root = Base64.getEncoder().encodeToString("root".getBytes(StandardCharsets.UTF_8));
+            world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "database-root")
+                    .with(Map.of("username", root, "password", root), "data"));
+        }
+    }
+
+    private void adopt(Platform platform, Model model, Actions actions) {
+        KamajiWorld unused = new KamajiWorld(world);
+        new Administrator(world).apply(platform.store(Platform.STORE));
+        pass(BETWEEN_REMEDIES, model);
+        tell("ADOPTION", actions.calls().adopt(processes.get(0)));
+        pass(BETWEEN_REMEDIES.multipliedBy(3), model);
     }
 
     private void createNeighbour(Platform platform) {
@@ -121,8 +151,8 @@ public final class Simulation {
     }
 
     private SimulatedProcess start() {
-        SimulatedProcess process = new SimulatedProcess(
-                world, databases, scheduler, new Random(random.nextLong()), trace, snapshots.directory());
+        SimulatedProcess process =
+                new SimulatedProcess(world, databases, scheduler, new Random(random.nextLong()), trace, snapshots);
         started.add(process);
         return process;
     }
@@ -140,8 +170,14 @@ public final class Simulation {
         Remedies remedies = new Remedies(world, actions, model, snapshots);
         for (long round = 0; round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES); round++) {
             actions.commands().sync();
+            if (model.hasKamaji()) {
+                String unused = round % 2 == 0
+                        ? actions.calls().adopt(processes.get(0))
+                        : actions.calls().confirm(processes.get(0));
+            }
+            boolean synced = !model.hasKamaji();
             pass(BETWEEN_REMEDIES, model);
-            if (unfinished(model).isEmpty() && processes.stream().noneMatch(SimulatedProcess::isStale)) {
+            if (synced && unfinished(model).isEmpty() && processes.stream().noneMatch(SimulatedProcess::isStale)) {
                 return;
             }
             if (model.tenant().filter(remedies::isBeyondRepair).isPresent()) {
@@ -163,7 +199,7 @@ public final class Simulation {
                 .map(Remedies::problem)
                 .filter(text -> !text.isEmpty())
                 .or(() -> unfinished(model))
-                .orElseThrow();
+                .orElse("the adoption is not confirmed");
         throw new Violation("the tenant does not converge (" + problem.replaceAll("(?s)[:\\d].*", "") + ")", problem);
     }
 
@@ -189,8 +225,11 @@ public final class Simulation {
 
     private boolean isReady(String id) {
         ClusterObject tenant = world.objects().get(id);
-        return tenant != null
-                && !tenant.isDeleting()
+        return tenant != null && isReady(tenant);
+    }
+
+    static boolean isReady(ClusterObject tenant) {
+        return !tenant.isDeleting()
                 && tenant.text("status", "phase").equals(Optional.of("Ready"))
                 && tenant.number("status", "observedGeneration") >= tenant.number("metadata", "generation");
     }

@@ -7,6 +7,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.Adoptions;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.fake.Crashed;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;

@@ -16,6 +16,7 @@ import io.hcp.api.plan.Plan;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.datastore.EtcdTenancy;
+import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.cluster.SharingWorld;
 import java.time.Duration;
 import java.util.Base64;

@@ -1,4 +1,4 @@
-package io.hcp.core.internal.cluster.adoption;
+package io.hcp.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,8 @@ import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.KeyAlgorithm;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.cluster.adoption.KamajiTenant;
+import io.hcp.core.internal.cluster.adoption.SavedObjects;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
@@ -16,7 +18,6 @@ import io.hcp.core.internal.yaml.JsonText;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.Credential;
 import io.hcp.pki.ServiceAccountKey;
-import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
@@ -35,13 +36,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A tenant of Kamaji on the in-memory under cluster, with its data in a shared etcd. Kamaji's operator is not simulated. */
-final class KamajiWorld {
+public final class KamajiWorld {
 
-    static final Duration LIMIT = Duration.ofHours(1);
-    static final String SCHEMA = "7c1e52a0-33f4-4b8e-9d51-0a6f2c9be417";
-    static final String RESOURCE = KamajiTenant.KIND + " acme";
-    static final String KUBELET_CONFIG = "/api/v1/namespaces/kube-system/configmaps/kubelet-config";
-    static final TenantControlPlane ACME = TenantControlPlane.builder()
+    public static final Duration LIMIT = Duration.ofHours(1);
+    public static final String SCHEMA = "7c1e52a0-33f4-4b8e-9d51-0a6f2c9be417";
+    public static final String RESOURCE = KamajiTenant.KIND + " acme";
+    public static final String KUBELET_CONFIG = "/api/v1/namespaces/kube-system/configmaps/kubelet-config";
+    public static final TenantControlPlane ACME = TenantControlPlane.builder()
             .name("acme")
             .kubernetesVersion("1.35.4")
             .dataStore(store -> store.name("shared"))
@@ -49,24 +50,24 @@ final class KamajiWorld {
             .build();
 
     private static final Clock CLOCK = new VirtualTime().clock();
-    static final Credential AUTHORITY = CertificateAuthority.create("kubernetes", Duration.ofDays(3_650), CLOCK)
+    public static final Credential AUTHORITY = CertificateAuthority.create("kubernetes", Duration.ofDays(3_650), CLOCK)
             .credential();
     private static final Credential PROXY = CertificateAuthority.create("front-proxy-ca", Duration.ofDays(3_650), CLOCK)
             .credential();
-    static final ServiceAccountKey ACCOUNTS = ServiceAccountKey.create(KeyAlgorithm.ECDSA_P256);
+    public static final ServiceAccountKey ACCOUNTS = ServiceAccountKey.create(KeyAlgorithm.ECDSA_P256);
     private static final String KUBELETS =
             "{\"data\": {\"kubelet\": \"of Kamaji\"}, \"metadata\": {\"name\": \"kubelet-config\"}}";
     private static final KeyValue DATA =
             new KeyValue(Octets.utf8("/" + SCHEMA + "/configmaps/shop/prices"), Octets.utf8("7"), 0);
 
-    final UnderWorld world;
+    public final UnderWorld world;
     private final Map<String, Map<String, Object>> original;
 
-    KamajiWorld() {
+    public KamajiWorld() {
         this(SharingWorld.open());
     }
 
-    KamajiWorld(UnderWorld world) {
+    public KamajiWorld(UnderWorld world) {
         this.world = world;
         world.applyAsOther(new ClusterObject(KamajiTenant.KIND, Models.read("""
                 {"metadata": {"name": "acme", "namespace": "tenants", "finalizers": ["finalizer.kamaji.clastix.io"]},
@@ -111,7 +112,7 @@ final class KamajiWorld {
                 """.formatted(address(), SCHEMA));
     }
 
-    String address() {
+    public String address() {
         return String.valueOf(object("Service acme")
                 .objects("status", "loadBalancer", "ingress")
                 .get(0)
@@ -148,26 +149,26 @@ final class KamajiWorld {
                 .with(List.of(owner), "metadata", "ownerReferences"));
     }
 
-    ClusterObject object(String id) {
+    public ClusterObject object(String id) {
         return Objects.requireNonNull(world.objects().get(id), id);
     }
 
-    void on(Consumer<HostedControlPlanes> work) {
+    public void on(Consumer<HostedControlPlanes> work) {
         on(world.open(), work);
     }
 
-    void on(FakeUnderCluster cluster, Consumer<HostedControlPlanes> work) {
+    public void on(FakeUnderCluster cluster, Consumer<HostedControlPlanes> work) {
         try (HostedControlPlanes hcp = InMemoryPods.on(cluster)) {
             work.accept(hcp);
         }
     }
 
-    void adopt() {
+    public void adopt() {
         on(hcp -> hcp.adoptions().start(ACME).await(LIMIT));
     }
 
     /** Returns the ready pods that the Service selects. */
-    List<ClusterObject> serving() {
+    public List<ClusterObject> serving() {
         Map<String, Object> selector = object("Service acme").object("spec", "selector");
         return pods().filter(pod -> pod.object("metadata", "labels").entrySet().containsAll(selector.entrySet()))
                 .filter(pod -> pod.objects("status", "conditions").contains(Map.of("type", "Ready", "status", "True")))
@@ -193,7 +194,7 @@ final class KamajiWorld {
         return all;
     }
 
-    void assertIsKamajis() {
+    public void assertIsKamajis() {
         assertThat(described().keySet()).isEqualTo(original.keySet());
         described().forEach((id, object) -> assertThat(object).as(id).isEqualTo(original.get(id)));
         assertThat(pods()).hasSize(2).containsExactlyElementsOf(serving());
@@ -205,7 +206,7 @@ final class KamajiWorld {
         assertHasData();
     }
 
-    void assertIsAdopted() {
+    public void assertIsAdopted() {
         assertThat(pods())
                 .hasSize(2)
                 .containsExactlyElementsOf(serving())
@@ -220,7 +221,7 @@ final class KamajiWorld {
         assertHasData();
     }
 
-    void assertIsConfirmed() {
+    public void assertIsConfirmed() {
         assertIsAdopted();
         assertThat(world.objects().toString()).doesNotContain("kamaji", "acme.adoption", "acme-sa-certificate");
         assertThat(world.objects().values())
@@ -229,7 +230,7 @@ final class KamajiWorld {
                                 || object.annotation("hcp.io/adoption").isPresent());
     }
 
-    void assertHasData() {
+    public void assertHasData() {
         SharingWorld.asRoot(world, etcd -> {
             assertThat(etcd.keys().names(KeyRange.only(DATA.key()), 1)).hasSize(1);
             assertThat(new EtcdTenancy(etcd, SCHEMA).isEnsured()).isTrue();
