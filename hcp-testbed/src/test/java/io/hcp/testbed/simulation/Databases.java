@@ -1,6 +1,5 @@
 package io.hcp.testbed.simulation;
 
-import io.grpc.Server;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
@@ -12,7 +11,6 @@ import io.hcp.api.etcd.Octets;
 import io.hcp.api.postgresql.PostgresqlAccess;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
-import io.hcp.api.postgresql.PostgresqlClient.Part;
 import io.hcp.api.postgresql.PostgresqlConnector;
 import io.hcp.api.postgresql.PostgresqlPassword;
 import io.hcp.testbed.contract.ContractEtcd;

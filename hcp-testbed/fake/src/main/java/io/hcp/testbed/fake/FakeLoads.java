@@ -24,6 +24,7 @@ public final class FakeLoads {
 
     private final Map<String, Use> uses = new ConcurrentHashMap<>();
     private final Map<String, String> deprecated = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> staleTokens = new ConcurrentHashMap<>();
 
     /** Creates an instance in which every component uses {@link #CORES} of CPU and no tenant receives requests. */
     public FakeLoads() {}
@@ -47,6 +48,11 @@ public final class FakeLoads {
      */
     public void requestDeprecated(String tenant, String labels) {
         deprecated.put(tenant, labels);
+    }
+
+    /** Sets whether programs in a tenant keep sending requests with tokens that they have not reloaded. */
+    public void useStaleTokens(String tenant, boolean used) {
+        staleTokens.put(tenant, used);
     }
 
     private Use of(String tenant) {
@@ -78,6 +84,8 @@ public final class FakeLoads {
         reader.line("apiserver_storage_size_bytes 1000000");
         Optional.ofNullable(deprecated.get(tenant))
                 .ifPresent(labels -> reader.line("apiserver_requested_deprecated_apis{" + labels + "} 1"));
+        Optional.ofNullable(staleTokens.get(tenant))
+                .ifPresent(used -> reader.line("serviceaccount_stale_tokens_total " + (used ? seconds : 1)));
         return reader.read();
     }
 }

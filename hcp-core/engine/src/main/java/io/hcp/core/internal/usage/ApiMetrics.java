@@ -19,6 +19,7 @@ import java.util.Set;
  * @param residentBytes the resident memory of the process
  * @param startSeconds the start time of the process, in seconds since the epoch
  * @param deprecatedApis the APIs that clients have used and that a later Kubernetes release removes
+ * @param staleTokens the number of requests with a service account token that its pod should have reloaded
  */
 public record ApiMetrics(
         Map<String, Double> requests,
@@ -31,10 +32,11 @@ public record ApiMetrics(
         double cpuSeconds,
         double residentBytes,
         double startSeconds,
-        Set<DeprecatedApi> deprecatedApis) {
+        Set<DeprecatedApi> deprecatedApis,
+        double staleTokens) {
     /** The metrics of a process that has just started. */
     static final ApiMetrics NONE =
-            new ApiMetrics(Map.of(), 0, Map.of(), Histogram.EMPTY, 0, 0, OptionalDouble.empty(), 0, 0, 0, Set.of());
+            new ApiMetrics(Map.of(), 0, Map.of(), Histogram.EMPTY, 0, 0, OptionalDouble.empty(), 0, 0, 0, Set.of(), 0);
 
     public ApiMetrics {
         requests = Map.copyOf(requests);

@@ -66,7 +66,10 @@ public final class ApiMetricsReader {
             case "apiserver_storage_size_bytes" ->
                 datastoreBytes = OptionalDouble.of(
                         datastoreBytes.orElse(0) + MetricLine.after(name, line).value());
-            case "process_cpu_seconds_total", "process_resident_memory_bytes", "process_start_time_seconds" ->
+            case "process_cpu_seconds_total",
+                    "process_resident_memory_bytes",
+                    "process_start_time_seconds",
+                    "serviceaccount_stale_tokens_total" ->
                 process.put(name, MetricLine.after(name, line).value());
             default -> {}
         }
@@ -143,6 +146,7 @@ public final class ApiMetricsReader {
                 process.getOrDefault("process_cpu_seconds_total", 0.0),
                 process.getOrDefault("process_resident_memory_bytes", 0.0),
                 process.getOrDefault("process_start_time_seconds", 0.0),
-                deprecated);
+                deprecated,
+                process.getOrDefault("serviceaccount_stale_tokens_total", 0.0));
     }
 }

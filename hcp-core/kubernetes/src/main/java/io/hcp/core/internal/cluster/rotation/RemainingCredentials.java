@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.rotation;
 
 import io.hcp.api.model.RotatedKey;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.ArrayList;
@@ -8,12 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Names the credentials and keys that a rotation leaves valid. No I/O. */
+/** Names the credentials and keys that a rotation does not replace. No I/O. */
 final class RemainingCredentials {
     private RemainingCredentials() {}
 
     static List<String> after(RotationState state, TenantRecord tenant) {
         List<String> left = new ArrayList<>(afterRevocation(state, tenant));
+        if (hasKubeletServingCertificates(state, tenant.spec())) {
+            left.add(
+                    "the serving certificates of kubelets (delete pki/kubelet-server-current.pem on each node, restart the kubelet, and approve its request)");
+        }
         if (state.replaces(RotatedKey.ENCRYPTION_KEYS)) {
             EncryptionState keys = tenant.encryption();
             List<String> current = keys.rewritten(tenant.spec().kubernetes().encryptionAtRest())
@@ -23,6 +28,17 @@ final class RemainingCredentials {
                     .forEach(key -> left.add("encryption key " + key + " (stored values still need it)"));
         }
         return left;
+    }
+
+    /** Returns whether kubelets serve certificates from a CA that the rotation withdraws. */
+    static boolean hasKubeletServingCertificates(RotationState state, TenantControlPlane spec) {
+        return state.replaces(RotatedKey.CLUSTER_AUTHORITY)
+                && !state.takenBack()
+                && spec.kubernetes()
+                        .kubelet()
+                        .configuration()
+                        .filter(config -> Boolean.TRUE.equals(config.fields().get("serverTLSBootstrap")))
+                        .isPresent();
     }
 
     /** Returns each credential with the way to replace it. Empty unless the rotation revokes all keys that it can. */

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.worker.NodeKeys;
@@ -11,7 +12,10 @@ import io.hcp.pki.Authority;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds and updates the tenant's nodes that still use the old keys during a key rotation. */
@@ -21,6 +25,8 @@ public record RotationNodes(Time time, TenantResourceClient resource, ApiServers
      * client-go reloads them within a minute.
      */
     private static final Duration TOKEN_RELOAD = Duration.ofSeconds(90);
+
+    private static final Duration STALE_TOKEN_WINDOW = Duration.ofMinutes(5);
 
     /**
      * Returns the nodes and token Secrets that still use the old keys. Each entry includes the command that updates it.
@@ -34,6 +40,36 @@ public record RotationNodes(Time time, TenantResourceClient resource, ApiServers
             users.addAll(new TokenKeys(nodes.api(), apiServers.authorities().serviceAccountKeys()).outdatedSecrets());
         }
         return users;
+    }
+
+    /**
+     * Returns a description of the programs that read their token only at their start, if any is sending requests.
+     * Kubernetes keeps such tokens valid for a year, and only counts their use.
+     */
+    Optional<String> staleTokenUsers() {
+        Map<String, Double> before = staleTokenRequests();
+        if (before.values().stream().allMatch(count -> count == 0)) {
+            return Optional.empty();
+        }
+        StepActivity.show("checking whether programs still use tokens that they have not reloaded");
+        time.pause(STALE_TOKEN_WINDOW);
+        return Optional.of(
+                        "programs that do not reload their token: find them by annotation authentication.k8s.io/stale-token in the audit log, and restart their pods")
+                .filter(any -> staleTokenRequests().entrySet().stream()
+                        .anyMatch(now -> now.getValue() > before.getOrDefault(now.getKey(), 0.0)));
+    }
+
+    private Map<String, Double> staleTokenRequests() {
+        Map<String, Double> byPod = new HashMap<>();
+        for (PodView pod : apiServers.list()) {
+            apiServers
+                    .cluster()
+                    .pods()
+                    .metrics(pod.name(), apiServers.authorities())
+                    .value()
+                    .ifPresent(metrics -> byPod.put(pod.name(), metrics.staleTokens()));
+        }
+        return byPod;
     }
     /**
      * Returns a cutoff time: nodes that were created later are assumed to have the new keys. If node Jobs are enabled,

@@ -171,7 +171,12 @@ public record RotationPlanner(
                     "no replica may still encrypt with an old key");
             plan.add(steps.reEncrypt(), "every object of the encrypted resources is rewritten");
         }
-        plan.add(steps.withdraw(), "of " + new TreeSet<>(state.request().keys()) + losses(state));
+        plan.add(
+                steps.withdraw(),
+                "of " + new TreeSet<>(state.request().keys()) + losses(state)
+                        + (RemainingCredentials.hasKubeletServingCertificates(state, plan.spec())
+                                ? "; scrapers reject the serving certificates of kubelets until you renew them"
+                                : ""));
         rollouts.plan(plan, "without old keys", state.replaces(RotatedKey.ETCD_AUTHORITY));
         plan.add(
                 steps.checkWithdrawal(),

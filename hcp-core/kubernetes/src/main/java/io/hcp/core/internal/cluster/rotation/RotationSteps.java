@@ -31,6 +31,7 @@ import io.hcp.pki.PkiPolicy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -171,7 +172,12 @@ public record RotationSteps(
                     .until(() -> store.expect(RotationStage.ISSUED), this::hasOverlapEnded);
             Instant begun = clock.serverTime();
             nodes.renew(state, begun);
-            List<String> users = nodes.oldKeyUsers(state, begun);
+            List<String> users = new ArrayList<>(nodes.oldKeyUsers(state, begun));
+            if (users.isEmpty()
+                    && state.replaces(RotatedKey.SERVICE_ACCOUNT_KEY)
+                    && !state.request().revoke()) {
+                nodes.staleTokenUsers().ifPresent(users::add);
+            }
             if (!users.isEmpty() && !state.request().revoke()) {
                 throw waiting(
                         new HcpException(
