@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Chooses the snapshot to restore for each tenant from a bucket listing. Does no I/O. */
 final class RecoveryPlan {
@@ -47,6 +48,11 @@ final class RecoveryPlan {
             SnapshotName newest = newest(all, now);
             boolean gone =
                     newest.last() || !deleted.getOrDefault(tenant, Instant.MIN).isBefore(newest.takenAt());
+            Optional<SnapshotName> ofOriginal = continuedElsewhere(all, newest, now);
+            if (ofOriginal.isPresent() && chosen.isEmpty()) {
+                plan.add(new RecoveredTenant(tenant, Outcome.FAILED, newest.name(), forked(newest, ofOriginal.get())));
+                continue;
+            }
             plan.add(
                     gone && chosen.isEmpty()
                             ? new RecoveredTenant(
@@ -54,8 +60,7 @@ final class RecoveryPlan {
                                     Outcome.DELETED,
                                     newest.name(),
                                     "the tenant was deleted; select it by name to restore it anyway")
-                            : new RecoveredTenant(
-                                    tenant, Outcome.PLANNED, newest.name(), predecessor(all, newest, now)));
+                            : new RecoveredTenant(tenant, Outcome.PLANNED, newest.name(), remark(all, newest, now)));
         }
         return plan;
     }
@@ -81,6 +86,43 @@ final class RecoveryPlan {
                 all,
                 Comparator.<SnapshotName, Boolean>comparing(snapshot -> !snapshot.isInFuture(now))
                         .thenComparing(SnapshotName::takenAt));
+    }
+
+    /**
+     * Returns the newest snapshot of the original tenant, if {@code newest} is of a copy that was restored while the
+     * original kept running, as in a recovery drill.
+     */
+    private static Optional<SnapshotName> continuedElsewhere(List<SnapshotName> all, SnapshotName newest, Instant now) {
+        return newest.origin()
+                .flatMap(restored -> ofOtherClusters(all, newest)
+                        .filter(other -> other.origin().orElseThrow().isBefore(restored)
+                                && other.takenAt().isAfter(restored)
+                                && !other.isInFuture(now))
+                        .max(Comparator.comparing(SnapshotName::takenAt)));
+    }
+
+    private static Stream<SnapshotName> ofOtherClusters(List<SnapshotName> all, SnapshotName newest) {
+        return all.stream()
+                .filter(other -> other.tenantId().equals(newest.tenantId())
+                        && other.origin().isPresent()
+                        && !other.origin().equals(newest.origin()));
+    }
+
+    private static String forked(SnapshotName newest, SnapshotName ofOriginal) {
+        return ("the newest snapshot is of a copy that was restored at %s, but the original tenant took another one at %s. Remedy: select the"
+                        + " tenant by name, which restores the copy; for the original, also recover from before %s")
+                .formatted(
+                        newest.origin().orElseThrow(),
+                        ofOriginal.takenAt(),
+                        ofOriginal.takenAt().plusSeconds(1));
+    }
+
+    private static String remark(List<SnapshotName> all, SnapshotName newest, Instant now) {
+        return newest.origin()
+                .filter(origin -> ofOtherClusters(all, newest)
+                        .anyMatch(other -> other.origin().orElseThrow().isBefore(origin)))
+                .map(origin -> "this snapshot is of a copy of the tenant that was restored at " + origin)
+                .orElseGet(() -> predecessor(all, newest, now));
     }
 
     private static String predecessor(List<SnapshotName> all, SnapshotName newest, Instant now) {

@@ -65,25 +65,49 @@ abstract class SnapshotPlace {
 
     /**
      * Returns when the newest snapshot of the tenant with this name and id was taken, to the second. Ignores the final
-     * snapshots of deleted tenants, and snapshots that are dated in the future.
+     * snapshots of deleted tenants, snapshots that are dated in the future, and those of the tenant's copies.
+     *
+     * @param origin the origin of this tenant's snapshots; if it is unknown, the earliest one counts
      */
-    final Optional<Instant> newest(String tenant, Optional<String> tenantId, Instant now) {
-        return replaceable(tenant, now)
+    final Optional<Instant> newest(String tenant, Optional<String> tenantId, Optional<Instant> origin, Instant now) {
+        List<SnapshotName> all = replaceable(tenant, now)
                 .filter(snapshot ->
                         snapshot.tenantId().isEmpty() || snapshot.tenantId().equals(tenantId))
+                .toList();
+        Optional<Instant> own = origin.or(() -> firstOrigin(all));
+        return all.stream()
+                .filter(snapshot ->
+                        snapshot.origin().isEmpty() || snapshot.origin().equals(own))
                 .map(SnapshotName::takenAt)
                 .max(Comparator.naturalOrder());
     }
 
+    private static Optional<Instant> firstOrigin(List<SnapshotName> snapshots) {
+        return snapshots.stream()
+                .flatMap(snapshot -> snapshot.origin().stream())
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Separates the snapshots of a tenant from those of its copies. One without an origin counts as the original's. */
+    private static Stream<List<SnapshotName>> byOrigin(List<SnapshotName> snapshots) {
+        Optional<Instant> first = firstOrigin(snapshots);
+        return snapshots.stream()
+                .collect(Collectors.groupingBy(snapshot ->
+                        snapshot.origin().or(() -> first.filter(origin -> !origin.isAfter(snapshot.takenAt())))))
+                .values()
+                .stream();
+    }
+
     /**
      * Returns the sorted paths of the snapshots to delete, so that only the {@code newest} most recent snapshots
-     * remain. If several tenants have had this name, the snapshots of each tenant id are counted separately.
+     * remain. If several tenants have had this name, the snapshots of each tenant id are counted separately, and so are those of a copy in another under cluster.
      */
     final List<Path> outdated(String tenant, int newest) {
         return replaceable(tenant, Instant.now())
                 .collect(Collectors.groupingBy(SnapshotName::tenantId))
                 .values()
                 .stream()
+                .flatMap(SnapshotPlace::byOrigin)
                 .flatMap(all -> all.stream()
                         .sorted(Comparator.comparing(SnapshotName::takenAt).reversed())
                         .skip(Math.max(0, newest)))

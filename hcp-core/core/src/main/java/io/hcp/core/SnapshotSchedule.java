@@ -2,9 +2,11 @@ package io.hcp.core;
 
 import io.hcp.api.ControlPlane;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.snapshotstore.SnapshotName;
 import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.spec.rules.LifecycleRules;
 import io.hcp.core.internal.threads.DaemonThreads;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +52,8 @@ public final class SnapshotSchedule implements AutoCloseable {
      * For each tenant or datastore, by name, the time of its newest snapshot. If no snapshot is known, the value is the
      * time at which this schedule first saw the tenant or datastore.
      */
+    private final Map<String, Instant> origins = new ConcurrentHashMap<>();
+
     private final Map<String, Instant> since = new ConcurrentHashMap<>();
 
     /**
@@ -137,12 +141,16 @@ public final class SnapshotSchedule implements AutoCloseable {
 
     private void look(Subject subject, Instant now) {
         try {
-            Optional<Instant> newest = place.newest(subject.name(), subject.tenantId(), now);
+            Optional<Instant> newest = place.newest(
+                    subject.name(), subject.tenantId(), Optional.ofNullable(origins.get(subject.name())), now);
             newest.ifPresent(taken -> since.put(subject.name(), taken));
             if (newest.filter(taken -> taken.plus(interval).isAfter(now)).isEmpty()) {
                 makeRoom(subject);
                 String taken = subject.take().get();
                 since.put(subject.name(), now);
+                SnapshotName.of(Path.of(taken))
+                        .flatMap(SnapshotName::origin)
+                        .ifPresent(origin -> origins.put(subject.name(), origin));
                 LOG.info("snapshot {} was taken", taken);
                 place.prune(subject.name(), keep);
             }

@@ -4,6 +4,7 @@ import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.snapshot.SnapshotOrigin;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,9 +24,16 @@ import java.util.stream.Stream;
  *
  * @param takenAt the time of the snapshot, to the second
  * @param tenantId the tenant's id, if the name contains it
+ * @param origin when the tenant was created or restored in its under cluster, if the name contains it
  * @param purpose why the snapshot was taken
  */
-public record SnapshotName(Path file, String tenant, Instant takenAt, Optional<String> tenantId, Purpose purpose) {
+public record SnapshotName(
+        Path file,
+        String tenant,
+        Instant takenAt,
+        Optional<String> tenantId,
+        Optional<Instant> origin,
+        Purpose purpose) {
     /** Why a snapshot was taken. Retention counts and deletes only regular snapshots. */
     public enum Purpose {
         REGULAR(""),
@@ -124,6 +132,7 @@ public record SnapshotName(Path file, String tenant, Instant takenAt, Optional<S
                     name.group("tenant"),
                     TIME.parse(name.group("time"), Instant::from),
                     id.matches() ? Optional.of(id.group("tenantId")) : Optional.empty(),
+                    SnapshotOrigin.of(name.group("id").split("0", 2)[0]),
                     Purpose.of(name.group("purpose"))));
         } catch (DateTimeParseException e) {
             return Optional.empty();

@@ -25,6 +25,7 @@ import io.hcp.core.internal.engine.Ids;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.KeySpace;
 import io.hcp.core.internal.snapshot.SnapshotHead;
+import io.hcp.core.internal.snapshot.SnapshotOrigin;
 import io.hcp.core.internal.snapshot.TenantKeys;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.io.IOException;
@@ -104,7 +105,7 @@ public record Snapshots(
         TenantSecrets secrets = cache.readSecrets();
         certificates.authorities(secrets); // This throws if a CA is missing: a snapshot needs all CAs.
         return new SnapshotHead(
-                        Ids.operation(random),
+                        id(secrets),
                         clock.serverTime(),
                         revision,
                         StorePart.space(stores, record.spec()).prefix(),
@@ -112,6 +113,14 @@ public record Snapshots(
                                 .withPorts(PodTopology.PORTS.withTunnel(Ports.Tunnel.UNASSIGNED)),
                         secrets.files(record.encryption().storedKeys()))
                 .requireKeys(key -> "Secret " + secrets.names().encryptionKey(key));
+    }
+
+    private String id(TenantSecrets secrets) {
+        String id = Ids.operation(random);
+        return secrets.clusterAuthority()
+                .flatMap(ca -> ca.instant("metadata", "creationTimestamp"))
+                .map(origin -> SnapshotOrigin.append(id, origin))
+                .orElse(id);
     }
 
     private TenantRecord requireWhole() {

@@ -16,6 +16,7 @@ import io.hcp.core.RecoveredTenant.Outcome;
 import io.hcp.core.SnapshotBucket;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.SnapshotKey;
+import io.hcp.core.TenantRecovery;
 import io.hcp.testbed.bucket.MemoryBucket;
 import io.hcp.testbed.fake.Crashed;
 import io.hcp.testbed.fake.FakeUnderCluster;
@@ -25,6 +26,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -217,5 +219,28 @@ class PodsBucketTest {
             assertThat(tenant.snapshot()).isEqualTo(readable);
             assertThat(tenant.message()).contains(other + " is encrypted for another key");
         });
+    }
+
+    @Test
+    @Tag("remedy")
+    void drill_sharesTheBucket_isNotTakenForTheOriginal() {
+        ControlPlane acme = create("acme");
+        String first = take(acme);
+        try (HostedControlPlanes drill = InMemoryPods.on(lost.elsewhere().open())) {
+            assertThat(recover(drill)).extracting(RecoveredTenant::outcome).containsExactly(Outcome.RESTORED);
+            String original = take(acme);
+            String copy = take(drill.get("acme").orElseThrow());
+
+            RecoveredTenant refused = recover(after).get(0);
+            assertThat(refused.outcome()).isEqualTo(Outcome.FAILED);
+            assertThat(snapshots().retain("acme", 1)).containsExactly(first);
+
+            TenantRecovery byName = snapshots().recovery(KEY.identity()).only(List.of("acme"));
+            assertThat(byName.plan().get(0).snapshot()).isEqualTo(copy);
+            Instant moment = Instant.parse(refused.message().replaceFirst(".*from before ", ""));
+            assertThat(byName.before(moment).run(after).get(0))
+                    .returns(Outcome.RESTORED, RecoveredTenant::outcome)
+                    .returns(original, RecoveredTenant::snapshot);
+        }
     }
 }
