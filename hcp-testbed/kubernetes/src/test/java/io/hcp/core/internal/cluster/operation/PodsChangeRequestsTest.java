@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.testbed.cluster.RequestedPods;
 import io.hcp.testbed.cluster.RotatedPods;
+import io.hcp.testbed.cluster.UpgradedPods;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -192,5 +193,61 @@ class PodsChangeRequestsTest extends RequestedPods {
         assertThat(status(OPERATION, "message")).contains("is not ready");
         assertThat(status("TenantControlPlane acme", "version")).isEqualTo("1.35.4");
         assertThat(phase("acme")).isEqualTo("Ready");
+    }
+
+    private static ClusterObject at(String version) {
+        return description("acme").with(version, "spec", "kubernetes", "version");
+    }
+
+    @Test
+    void upgrade_versionAndObjectInOneCommit_takesTheSnapshotFirstAndFailsWithTheRelease() {
+        begin();
+        world.breakPods(pod -> UpgradedPods.runs(pod, ":v1.36.3"));
+
+        ask("change", "upgrade", Map.of("version", "1.36.3", "snapshotRecipient", KEY.recipient()));
+        world.applyAsOther(at("1.36.3"));
+        rest(Duration.ofMinutes(20));
+
+        assertThat(status(OPERATION, "phase")).isEqualTo("Failed");
+        assertThat(status(OPERATION, "message")).contains("is not ready");
+        assertThat(snapshots())
+                .singleElement()
+                .returns(Optional.of("1.35.4"), snapshot -> snapshot.text("status", "version"));
+
+        world.breakPods(pod -> false);
+        ask("again", "upgrade", Map.of("version", "1.36.3"));
+        rest(Duration.ofMinutes(3));
+        assertThat(status("TenantOperation again", "phase")).isEqualTo("Done");
+        assertThat(status("TenantControlPlane acme", "version")).isEqualTo("1.36.3");
+    }
+
+    @Test
+    void upgrade_tenantRunsTheVersion_saysThatNoSnapshotWasTaken() {
+        begin();
+
+        ask("change", "upgrade", Map.of("version", "1.35.4", "snapshotRecipient", KEY.recipient()));
+        rest(Duration.ofMinutes(1));
+
+        assertThat(status(OPERATION, "phase")).isEqualTo("Done");
+        assertThat(status(OPERATION, "message")).contains("no snapshot was taken");
+    }
+
+    @Test
+    void version_raisedByTwoMinorsInTheSpec_needsTheOptInAndFollowsASnapshot() {
+        begin(withWindowInThreeHours());
+        world.applyAsOther(at("1.37.2"));
+        rest(Duration.ofMinutes(1));
+        assertThat(phase("acme")).isEqualTo("Blocked");
+
+        world.applyAsOther(withWindowInThreeHours()
+                .with("1.37.2", "spec", "kubernetes", "version")
+                .with(true, "spec", "lifecycle", "allowMultiMinorUpgrade")
+                .with(KEY.recipient(), "spec", "lifecycle", "snapshotRecipient"));
+        rest(Duration.ofMinutes(20));
+
+        assertThat(status("TenantControlPlane acme", "version")).isEqualTo("1.37.2");
+        assertThat(snapshots())
+                .singleElement()
+                .returns(Optional.of("1.35.4"), snapshot -> snapshot.text("status", "version"));
     }
 }

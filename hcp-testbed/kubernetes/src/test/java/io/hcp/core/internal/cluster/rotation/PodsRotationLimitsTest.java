@@ -1,10 +1,12 @@
 package io.hcp.core.internal.cluster.rotation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.Condition;
 import io.hcp.api.RotationStatus;
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.model.KubeletConfiguration;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.RotationStage;
@@ -18,6 +20,7 @@ import io.hcp.testbed.fake.InMemoryPods;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -142,5 +145,30 @@ class PodsRotationLimitsTest extends EncryptedPods {
                                 c.kmsPlugin(p -> p.image("example.com/other:1").socket("/var/run/kms/kms.sock"))))
                         .toString())
                 .containsIgnoringWhitespaces("the new KMS plugin must decrypt what the old one encrypted"));
+    }
+
+    @Test
+    @Tag("remedy")
+    void start_programsDoNotReloadTheirToken_keepsTheOldKeyUntilTheyStop() {
+        create(ACME);
+        world.loads().useStaleTokens("acme", true);
+
+        assertThatThrownBy(() -> rotate(RotatedPods.AT_ONCE)).hasMessageContaining("authentication.k8s.io/stale-token");
+        assertThat(trusted()).hasSize(2);
+
+        world.loads().useStaleTokens("acme", false);
+        reconcile();
+        assertThat(trusted()).containsExactly("CN=kubernetes-2");
+    }
+
+    @Test
+    void start_kubeletsServeCertificatesOfTheOldCa_namesThem() {
+        create(ACME.withKubernetes(k -> k.kubelet(
+                kubelet -> kubelet.configuration(KubeletConfiguration.of(Map.of("serverTLSBootstrap", true))))));
+
+        rotate(RotatedPods.AT_ONCE);
+
+        assertThat(object(OWN).conditionMessage(Condition.KEYS_ROTATED, "True").orElseThrow())
+                .contains("the serving certificates of kubelets");
     }
 }

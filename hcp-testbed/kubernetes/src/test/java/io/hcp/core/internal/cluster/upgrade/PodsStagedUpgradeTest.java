@@ -45,7 +45,15 @@ class PodsStagedUpgradeTest extends UpgradedPods {
 
         assertThat(work.plan().steps())
                 .extracting(PlanStep::id)
-                .containsExactly("try images and room", "upgrade to 1.35.9", "upgrade to 1.36.3", "upgrade to 1.37.2");
+                .containsSubsequence(
+                        "try images and room",
+                        "upgrade to 1.35.9",
+                        "await rollout (1.35.9)",
+                        "upgrade to 1.36.3",
+                        "upgrade to 1.37.2",
+                        "roll datastore (1.37.2)")
+                .filteredOn(id -> id.startsWith("roll "))
+                .hasSize(1);
         assertThat(work.plan().toString()).contains("rolls control plane").containsOnlyOnce("cannot be rolled back");
         assertThat(SnapshotFile.of(snapshots.list("acme").get(0), key.identity())
                         .verify()
