@@ -101,7 +101,7 @@ class ApiServerStorageIT extends ApiServerStorageContract {
                 "--secure-port=" + port,
                 "--cert-dir=" + directory,
                 "--etcd-servers=" + etcd.endpoint(),
-                "--etcd-cafile=" + write("etcd-ca.crt", authority.certificatePem()),
+                "--etcd-cafile=" + write("etcd-ca.crt", authority.credential().certificatePem()),
                 "--etcd-certfile=" + write("etcd.crt", client.certificatePem()),
                 "--etcd-keyfile=" + write("etcd.key", client.keyPem()),
                 "--encryption-provider-config=" + directory.resolve("encryption.yaml"),

@@ -262,7 +262,7 @@ class PodsOlderCopiesTest extends EncryptedPods {
                         KubernetesVersion.parse("1.35.4"),
                         List.of(KubernetesVersion.parse("1.36.3")),
                         true,
-                        Optional.of("a replica failed"))::on);
+                        Optional.of("a replica failed"), false, List.of())::on);
 
         reconcile();
 

@@ -156,7 +156,7 @@ class PodsRollBackTest extends EncryptedPods {
                         KubernetesVersion.parse("1.35.4"),
                         List.of(KubernetesVersion.parse("1.36.3")),
                         true,
-                        Optional.empty())::on);
+                        Optional.empty(), false, List.of())::on);
 
         rollBack(snapshot);
         reconcile();

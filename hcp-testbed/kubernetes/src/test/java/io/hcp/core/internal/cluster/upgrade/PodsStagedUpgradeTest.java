@@ -54,7 +54,7 @@ class PodsStagedUpgradeTest extends UpgradedPods {
                         "roll datastore (1.37.2)")
                 .filteredOn(id -> id.startsWith("roll "))
                 .hasSize(1);
-        assertThat(work.plan().toString()).contains("rolls control plane").containsOnlyOnce("cannot be rolled back");
+        assertThat(work.plan().toString()).contains("rolls datastore, control plane").containsOnlyOnce("cannot be rolled back");
         assertThat(SnapshotFile.of(snapshots.list("acme").get(0), key.identity())
                         .verify()
                         .kubernetesVersion())
@@ -189,7 +189,7 @@ class PodsStagedUpgradeTest extends UpgradedPods {
 
     /** Scenario pods-histories kills it at every write. */
     @ParameterizedTest
-    @CsvSource({"9, false", "20, true", "40, false", "55, false", "56, false"})
+    @CsvSource({"9, false", "20, true", "30, false", "40, false", "41, false"})
     void start_killedAtAWrite_isFinishedOrRolledBack(long write, boolean fails) {
         assertThat(kill(write, fails).isCrashed()).isTrue();
     }

@@ -85,7 +85,9 @@ class PodsVersionInSpecTest extends EncryptedPods {
 
         world.breakPods(pod -> false);
         assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).contains("kubectl annotate tcp acme hcp.io/upgrade-");
-        PodsForeignSecretsTest.maintainOnce(world);
+world.destroy("PodDisruptionBudget acme");
+PodsForeignSecretsTest.maintainOnce(world);
+assertThat(world.objects()).containsKey("PodDisruptionBudget acme");
         assertThat(podUids()).isEqualTo(pods);
 
         edit(OWN, tenant -> tenant.withAnnotation(UpgradeState.ANNOTATION, null));
@@ -155,11 +157,11 @@ class PodsVersionInSpecTest extends EncryptedPods {
         interrupt(hcp -> hcp.upgrades().start("acme", Upgrade.to("1.37.2")).await(LIMIT));
 
         edit(OWN, tenant -> tenant.with(Map.of("Misspelt", true), "spec", "kubernetes", "featureGates"));
-        PodsForeignSecretsTest.maintainOnce(world);
+assertThatThrownBy(() -> PodsForeignSecretsTest.maintainOnce(world)).hasMessageContaining("was rolled back");
         assertThat(images()).isEqualTo(OLD_IMAGES);
 
         edit(OWN, tenant -> tenant.with(null, "spec", "kubernetes", "featureGates"));
-        PodsForeignSecretsTest.maintainOnce(world);
+assertThatThrownBy(this::reconcile).hasMessageContaining("release 1.37.2 has failed");
         assertThat(images()).isEqualTo(OLD_IMAGES);
     }
 
