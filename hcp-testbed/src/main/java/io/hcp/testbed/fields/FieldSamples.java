@@ -240,7 +240,11 @@ public final class FieldSamples {
                         tenant -> tenant.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.RETAIN))),
                 new FieldSample(
                         "spec.lifecycle.snapshotRecipient",
-                        tenant -> tenant.withLifecycle(l -> l.snapshotRecipient(RECIPIENT))));
+                        tenant -> tenant.withLifecycle(l -> l.snapshotRecipient(RECIPIENT))),
+                new FieldSample(
+                        "spec.lifecycle.allowMultiMinorUpgrade",
+                        tenant -> tenant.withLifecycle(
+                                l -> l.snapshotRecipient(RECIPIENT).allowMultiMinorUpgrade(true))));
     }
 
     private static FieldSample addon(String field, Consumer<AddonsProfile.Builder> change) {

@@ -22,6 +22,8 @@ final class Backups {
     /** The latest state of the Secrets with CAs and keys that were deleted or replaced, by object id. */
     private final Map<String, ClusterObject> latest = new TreeMap<>();
 
+    private int deletions;
+
     private enum Scope {
         TENANT,
         ONE_SECRET,
@@ -35,11 +37,19 @@ final class Backups {
         this.model = model;
     }
 
-    /** Takes a backup. Those of a deleted tenant, whose CAs and data are gone, are dropped. */
-    void take() {
-        if (!model.hasAuthorities()) {
+    /** Drops the backups of a deleted tenant, whose CAs and data are gone. */
+    private void followDeletions() {
+        if (deletions != model.deletions()) {
+            deletions = model.deletions();
             moments.clear();
-        } else if (model.tenant().filter(tenant -> !tenant.isDeleting()).isPresent() && !model.hasKamaji()) {
+        }
+    }
+
+    void take() {
+        followDeletions();
+        if (model.hasAuthorities()
+                && model.tenant().filter(tenant -> !tenant.isDeleting()).isPresent()
+                && !model.hasKamaji()) {
             moments.add(Stream.concat(
                             administrator.all(Kind.SECRET).stream().filter(Backups::isOfTenant),
                             model.tenant().stream())

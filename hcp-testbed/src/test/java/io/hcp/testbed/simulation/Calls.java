@@ -4,7 +4,9 @@ import static io.hcp.testbed.simulation.Platform.NAME;
 
 import io.hcp.api.ControlPlane;
 import io.hcp.api.Operation;
+import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.Rotation;
+import io.hcp.api.model.RotationStage;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.Upgrade;
 import io.hcp.core.HostedControlPlanes;
@@ -158,5 +160,25 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
 
     String confirm(SimulatedProcess process) {
         return call(process, hcp -> hcp.adoptions().confirm(NAME)) + "confirm the adoption";
+    }
+
+    /** Rotates the encryption keys, after ending a rotation that is in the way. */
+    String reEncrypt(SimulatedProcess process) {
+        return call(process, hcp -> {
+                    if (hcp.rotations()
+                            .status(NAME)
+                            .filter(last -> last.stage() != RotationStage.DONE)
+                            .isPresent()) {
+                        hcp.rotations().withdrawNow(NAME);
+                    } else {
+                        hcp.rotations()
+                                .start(
+                                        NAME,
+                                        Rotation.builder()
+                                                .addKey(RotatedKey.ENCRYPTION_KEYS)
+                                                .build());
+                    }
+                })
+                + "re-encrypt";
     }
 }

@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.render.StartupFiles;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
@@ -64,8 +66,11 @@ final class Commands {
     /** Applies the specs in Git and prunes the neighbour's copy, as GitOps would. */
     void sync() {
         administrator.apply(platform.store(Platform.STORE));
-        if (model.tenant().filter(ClusterObject::isDeleting).isEmpty() && !model.hasKamaji()) {
-            administrator.apply(platform.tenant());
+        if (model.hasKamaji() && !world.objects().containsKey("Secret acme.adoption")) {
+            // The adoption asks for this: a tenant from Git is blocked while Kamaji has the name.
+            world.destroy(Model.TENANT);
+        } else if (model.tenant().filter(ClusterObject::isDeleting).isEmpty()) {
+            administrator.apply(model.hasKamaji() ? platform.ofKamaji() : platform.tenant());
         }
         world.destroy(Kind.TENANT + " " + COPY, DeletionPropagation.FOREGROUND);
     }
@@ -108,7 +113,17 @@ final class Commands {
                 + " " + version;
     }
 
+    private static boolean isStartupSecret(ClusterObject object) {
+        return StartupFiles.isSecret(new TenantNames("tenants", NAME), object.name());
+    }
+
+    /** Restarts an API server. Sometimes its immutable Secret is deleted first. */
     String restartContainer(Random choice) {
+        if (choice.nextInt(3) == 0) {
+            administrator.all(Kind.SECRET).stream()
+                    .filter(Commands::isStartupSecret)
+                    .forEach(secret -> world.destroy(secret.id()));
+        }
         Optional<ClusterObject> pod = ofTenant(Kind.POD, choice).filter(found -> new PodView(found).isReplica());
         pod.ifPresent(world.apiServers()::restart);
         return pod.map(ClusterObject::name).orElse(NOTHING);
@@ -162,8 +177,7 @@ final class Commands {
     String editObject(Random choice) {
         Kind kind = History.oneOf(List.of(Kind.DEPLOYMENT, Kind.STATEFUL_SET, Kind.SECRET), choice);
         return ofTenant(kind, choice)
-                .filter(object ->
-                        !TenantSecrets.isIrreplaceable(object) && !object.tree().containsKey("immutable"))
+                .filter(object -> !TenantSecrets.isIrreplaceable(object))
                 .map(object -> {
                     administrator.update(
                             kind.equals(Kind.SECRET) ? object.with(null, "data") : object.with(0L, "spec", "replicas"));
@@ -260,7 +274,7 @@ final class Commands {
     private Optional<ClusterObject> ofTenant(Kind kind, Random choice) {
         return History.any(
                 administrator.all(kind).stream()
-                        .filter(object -> object.name().contains(NAME))
+                        .filter(object -> object.name().contains(NAME) && !isStartupSecret(object))
                         .toList(),
                 choice);
     }

@@ -102,7 +102,7 @@ class FoundDefectsTest {
 
     @Test
     void restore_sharedEtcdWithoutAWriteSinceTheSnapshot_isDone() {
-        assertThat(run("237,SHARED,SNAPSHOT,SNAPSHOT:0:300,RESTORE:0:8000"))
+        assertThat(run("237,SHARED,SNAPSHOT,SNAPSHOT:0:500,RESTORE:0:8000"))
                 .contains("RESTORE of")
                 .doesNotContain("remedy");
     }

@@ -55,6 +55,7 @@ final class Model {
     private Map<String, ClusterObject> objects = Map.of();
     private Optional<String> restoring = Optional.empty();
     private int requestedRestores;
+    private int deletions;
     private boolean mayHaveLostData;
     /** The policies that the tenant has had since its deletion began. */
     private final Set<String> policies = new TreeSet<>();
@@ -81,6 +82,11 @@ final class Model {
     /** Whether the tenant has served, and has not been deleted with its CAs since. */
     boolean hasAuthorities() {
         return !authorities.isEmpty();
+    }
+
+    /** Changes whenever the tenant is deleted with its CAs and its data. */
+    int deletions() {
+        return deletions;
     }
 
     /** Whether the tenant belongs to Kamaji, or can still be handed back. */
@@ -249,6 +255,7 @@ final class Model {
         acknowledged.clear();
         authorities.clear();
         keys.forget();
+        deletions++;
     }
 
     private void followRestore() {

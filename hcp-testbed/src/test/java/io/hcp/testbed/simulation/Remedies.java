@@ -98,6 +98,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                         return "restore a snapshot";
                     });
         }
+        if (problem.contains("rotate key EncryptionKeys")) {
+            return Optional.of(actions.calls().reEncrypt(process));
+        }
         Matcher empty = EMPTY_CLAIM.matcher(problem);
         if (empty.find() && world.etcdOfMember(empty.group(2)).isEmpty()) {
             administrator.deleteWithPod(empty.group(1));

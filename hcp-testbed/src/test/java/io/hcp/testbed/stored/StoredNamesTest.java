@@ -67,7 +67,7 @@ class StoredNamesTest {
             assertThat(isPlanned(plan, StepIds.ROLL_DATASTORE))
                     .as("%s of %s replaces members of etcd: %s", what, name, plan)
                     .isEqualTo(!pods(name, ObjectMetadata.ETCD).equals(members));
-            assertThat(isPlanned(plan, StepIds.ROLL_CONTROL_PLANE))
+            assertThat(isPlanned(plan, StepIds.ROLL_CONTROL_PLANE) || isPlanned(plan, "upgrade to"))
                     .as("%s of %s replaces API servers: %s", what, name, plan)
                     .isEqualTo(!pods(name, ObjectMetadata.CONTROL_PLANE).equals(replicas));
             assertThat(hcp.plan(name).steps()).isEmpty();
@@ -75,7 +75,7 @@ class StoredNamesTest {
     }
 
     private static boolean isPlanned(Plan plan, String stepId) {
-        return plan.steps().stream().map(PlanStep::id).anyMatch(stepId::equals);
+        return plan.steps().stream().map(PlanStep::id).anyMatch(id -> id.startsWith(stepId));
     }
 
     private Set<String> pods(String tenant, String part) {

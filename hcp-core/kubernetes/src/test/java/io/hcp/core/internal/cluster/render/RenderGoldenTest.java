@@ -32,7 +32,7 @@ class RenderGoldenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, 4", "rich, 4", "plain, 5", "rich, 5", "plain, 6", "plain, 7", "rich, 7"})
+    @CsvSource({"plain, 4", "rich, 4", "plain, 5", "rich, 5", "plain, 6", "plain, 7", "rich, 7", "rich, 8"})
     void workloads_tenant_areTheReviewedOnes(String kind, int revision) {
         Goldens.assertMatches(
                 RenderGoldenTest.class,
@@ -41,7 +41,7 @@ class RenderGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 4, 5, 6})
+    @ValueSource(ints = {2, 4, 5, 6, 8})
     void replicas_tenantWithSidecars_areTheReviewedOnes(int revision) {
         Goldens.assertMatches(
                 RenderGoldenTest.class,

@@ -92,7 +92,8 @@ class TemplateChangeTest {
         TenantControlPlane other =
                 BASE.withKubernetes(k -> k.auditPolicy(a -> a.addRule(r -> r.level(AuditLevel.REQUEST))));
 
-        assertThat(controlPlane(one).getSpec()).isEqualTo(controlPlane(other).getSpec());
+        assertThat(controlPlane(one).getSpec().getContainers())
+                .isEqualTo(controlPlane(other).getSpec().getContainers());
         assertThat(controlPlane(one).getMetadata())
                 .isNotEqualTo(controlPlane(other).getMetadata());
     }

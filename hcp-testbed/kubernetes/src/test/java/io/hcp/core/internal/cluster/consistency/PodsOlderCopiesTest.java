@@ -49,8 +49,13 @@ class PodsOlderCopiesTest extends EncryptedPods {
 
     /** Replaces objects as {@code kubectl replace} does, which keeps the status. */
     private void replace(List<ClusterObject> copies) {
-        copies.forEach(copy -> edit(
-                copy.id(), live -> copy.with(live.resourceVersion().orElseThrow(), "metadata", "resourceVersion")));
+        for (ClusterObject copy : copies) {
+            if (world.objects().containsKey(copy.id())) {
+                edit(copy.id(), live -> copy.with(live.resourceVersion().orElseThrow(), "metadata", "resourceVersion"));
+            } else {
+                bringBack(copy);
+            }
+        }
     }
 
     private void setVersion(String version) {
@@ -262,7 +267,9 @@ class PodsOlderCopiesTest extends EncryptedPods {
                         KubernetesVersion.parse("1.35.4"),
                         List.of(KubernetesVersion.parse("1.36.3")),
                         true,
-                        Optional.of("a replica failed"), false, List.of())::on);
+                        Optional.of("a replica failed"),
+                        false,
+                        List.of())::on);
 
         reconcile();
 

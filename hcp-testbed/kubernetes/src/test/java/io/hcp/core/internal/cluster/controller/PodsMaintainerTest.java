@@ -65,8 +65,8 @@ class PodsMaintainerTest extends MaintainedPods {
         maintained();
         world.applyAsOther(description("acme"));
         pass(Duration.ofSeconds(5));
-        world.breakPods(pod -> pod.tree().toString().contains("v1.36.3"));
-        world.applyAsOther(description("acme").with("1.36.3", "spec", "kubernetes", "version"));
+        world.breakPods(pod -> pod.tree().toString().contains("--v=3"));
+        world.applyAsOther(description("acme").with("3", "spec", "controlPlane", "scheduler", "extraArgs", "v"));
     }
 
     /** No object needs to be written, but the rollout is still unfinished. */

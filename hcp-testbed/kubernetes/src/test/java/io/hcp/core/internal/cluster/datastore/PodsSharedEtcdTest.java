@@ -87,8 +87,10 @@ class PodsSharedEtcdTest {
 
         assertThat(world.objects().keySet())
                 .filteredOn(id -> !id.startsWith("Pod "))
+                .map(id -> id.replaceFirst("startup-.*", "startup"))
                 .containsExactlyInAnyOrder(
                         STORE,
+                        "Secret acme.startup",
                         "Secret etcd-root",
                         "Secret etcd-tenants",
                         "TenantControlPlane acme",

@@ -48,7 +48,7 @@ class PodsKmsTest extends RemediedPods {
 
         with(hcp -> assertThat(hcp.plan(tenant.withKubernetesVersion("1.35.5")).steps())
                 .extracting(PlanStep::id)
-                .contains("roll control plane")
+                .contains("upgrade to 1.35.5")
                 .doesNotContain("share encryption key"));
     }
 

@@ -60,7 +60,7 @@ class PodsRollBackTest extends EncryptedPods {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {1, 2, 3, 4, 5, 8, 14, 20})
+    @ValueSource(longs = {1, 2, 3, 4, 5, 8, 14, 18})
     void rollBack_killedAtAWrite_isFinishedByRepeatingTheCall(long write) {
         SnapshotFile snapshot = keptSnapshot();
         upgrade("1.37.2");
@@ -156,7 +156,9 @@ class PodsRollBackTest extends EncryptedPods {
                         KubernetesVersion.parse("1.35.4"),
                         List.of(KubernetesVersion.parse("1.36.3")),
                         true,
-                        Optional.empty(), false, List.of())::on);
+                        Optional.empty(),
+                        false,
+                        List.of())::on);
 
         rollBack(snapshot);
         reconcile();

@@ -99,8 +99,8 @@ class PodsServingSnapshotsTest extends RequestedPods {
     @Test
     void schedule_rolloutFailsAndOldReplicasServe_takesSnapshots() {
         begin();
-        world.breakPods(pod -> UpgradedPods.runs(pod, ":v1.35.5"));
-        world.applyAsOther(description("acme").with("1.35.5", "spec", "kubernetes", "version"));
+        world.breakPods(pod -> UpgradedPods.runs(pod, "--v=3"));
+        world.applyAsOther(description("acme").with("3", "spec", "controlPlane", "scheduler", "extraArgs", "v"));
         rest(Duration.ofMinutes(1));
         assertThat(phase("acme")).isEqualTo("Failed");
 

@@ -94,7 +94,7 @@ class PodsStatusTest {
         long objects = world.objects().keySet().stream()
                 .filter(id -> !id.startsWith("Pod ") && !id.startsWith("PersistentVolumeClaim "))
                 .count();
-        assertThat(objects).isEqualTo(18);
+        assertThat(objects).isEqualTo(19);
         Goldens.assertMatches(PodsStatusTest.class, "requests-of-a-new-tenant", requests);
     }
 
