@@ -3,6 +3,7 @@ package io.hcp.testbed.simulation;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.testbed.fake.UnderWorld;
 import java.util.ArrayList;
@@ -118,5 +119,13 @@ final class Backups {
                 .toList();
         needed.forEach(key -> replace(key, false));
         return !needed.isEmpty();
+    }
+
+    /** Returns annotation {@code hcp.io/record} from the last backup that has it. */
+    Optional<String> lastRecord() {
+        return moments.stream()
+                .flatMap(List::stream)
+                .flatMap(object -> object.annotation(TenantResource.RECORD_ANNOTATION).stream())
+                .reduce((older, newer) -> newer);
     }
 }

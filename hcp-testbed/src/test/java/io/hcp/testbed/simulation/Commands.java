@@ -4,9 +4,11 @@ import static io.hcp.testbed.simulation.Actions.NOTHING;
 import static io.hcp.testbed.simulation.Platform.NAME;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.hcp.core.internal.cluster.adoption.KamajiTenant;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.view.PodView;
@@ -66,7 +68,7 @@ final class Commands {
     /** Applies the specs in Git and prunes the neighbour's copy, as GitOps would. */
     void sync() {
         administrator.apply(platform.store(Platform.STORE));
-        if (model.hasKamaji() && !world.objects().containsKey("Secret acme.adoption")) {
+        if (model.hasKamaji() && !model.isBeingAdopted()) {
             // The adoption asks for this: a tenant from Git is blocked while Kamaji has the name.
             world.destroy(Model.TENANT);
         } else if (model.tenant().filter(ClusterObject::isDeleting).isEmpty()) {
@@ -275,6 +277,8 @@ final class Commands {
         return History.any(
                 administrator.all(kind).stream()
                         .filter(object -> object.name().contains(NAME) && !isStartupSecret(object))
+                        .filter(object -> object.label(KamajiTenant.NAME_LABEL).isEmpty()
+                                || object.label(ObjectMetadata.TENANT_LABEL).isPresent())
                         .toList(),
                 choice);
     }

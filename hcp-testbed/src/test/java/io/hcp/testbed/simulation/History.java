@@ -102,6 +102,10 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         List<Action> actions = new ArrayList<>(
                 List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT, Action.CHANGE_FEATURE));
         Stream.of(Action.values()).filter(any -> random.nextInt(3) == 0).forEach(actions::add);
+        if (actions.contains(Action.OLDER_COPY)) {
+            // A copy is older only if something has changed since.
+            actions.addAll(List.of(Action.OLDER_COPY, Action.ROTATE, Action.ROTATE, Action.CHANGE_FEATURE));
+        }
         boolean restores = actions.contains(Action.RESTORE) || actions.contains(Action.KUBECTL_RESTORE);
         return new History(
                 seed,

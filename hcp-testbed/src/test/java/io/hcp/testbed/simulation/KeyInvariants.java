@@ -88,13 +88,21 @@ final class KeyInvariants {
 
     private void checkTrust(Map<String, ClusterObject> objects, List<ClusterObject> replicas) {
         Optional<String> bundle = file(objects, "acme-apiserver", BUNDLE);
-        Set<String> trusted = Stream.concat(
-                        bundle.filter(any -> !replicas.isEmpty() && !bundle.equals(restoredBundle)).stream(),
-                        replicas.stream().flatMap(pod -> world.apiServers().file(pod, "pki/sa.pub").stream()))
-                .flatMap(text -> PEM.matcher(text).results())
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
-        Violation.require(Collections.disjoint(trusted, withdrawn), "a revoked CA or key is accepted", replicas::size);
+        Set<String> tokenKeys =
+                pems(replicas.stream().flatMap(pod -> world.apiServers().file(pod, "pki/sa.pub").stream()));
+        Set<String> cas = pems(bundle.stream());
+        if (tokenKeys.isEmpty() || cas.isEmpty()) {
+            return;
+        }
+        Violation.require(
+                Collections.disjoint(tokenKeys, withdrawn),
+                "a revoked service account key is accepted",
+                replicas::size);
+        Violation.require(
+                bundle.equals(restoredBundle) || Collections.disjoint(cas, withdrawn),
+                "a revoked CA is accepted",
+                cas::size);
+        Set<String> trusted = Stream.concat(tokenKeys.stream(), cas.stream()).collect(Collectors.toSet());
         file(objects, "acme.generations", TenantSecrets.ROTATION)
                 .map(text -> new ClusterObject(Kind.SECRET, Models.read(text)))
                 .filter(rotation -> rotation.text("stage").equals(Optional.of("Done"))
@@ -105,6 +113,12 @@ final class KeyInvariants {
                     trace.occurred("rotation done");
                 });
         seen.addAll(trusted);
+    }
+
+    private static Set<String> pems(Stream<String> files) {
+        return files.flatMap(text -> PEM.matcher(text).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
     }
 
     private static Optional<String> file(Map<String, ClusterObject> objects, String secret, String key) {

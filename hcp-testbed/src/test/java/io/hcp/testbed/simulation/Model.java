@@ -4,6 +4,7 @@ import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
@@ -92,6 +93,11 @@ final class Model {
     /** Whether the tenant belongs to Kamaji, or can still be handed back. */
     boolean hasKamaji() {
         return world.objects().containsKey(KamajiWorld.RESOURCE);
+    }
+
+    boolean isBeingAdopted() {
+        return world.objects().containsKey("Secret acme.adoption")
+                || tenant().flatMap(AdoptionStage::of).isPresent();
     }
 
     void olderCopyRestored() {
@@ -270,6 +276,8 @@ final class Model {
             SnapshotFiles.Content snapshot = snapshots.withId(now.get());
             acknowledged.clear();
             acknowledged.addAll(snapshot.values());
+            // A lost CA comes back from the snapshot, which may be of an earlier tenant with the same id.
+            authorities.keySet().retainAll(objects.keySet());
             trace.occurred("restore begun");
         }
         restoring = now;

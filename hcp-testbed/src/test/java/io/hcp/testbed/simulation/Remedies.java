@@ -41,6 +41,16 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 && actions.commands().backups().restoreLatest(problem)) {
             return Optional.of("restore Secrets");
         }
+        if (problem.contains("restore the annotation from a backup")) {
+            return actions.commands().backups().lastRecord().map(record -> {
+                administrator.update(tenant.withAnnotation(TenantResource.RECORD_ANNOTATION, record));
+                return "restore the annotation";
+            });
+        }
+        if (tenant.isDeleting() && problem.contains("Retain") && model.hasKamaji() && !model.isBeingAdopted()) {
+            administrator.update(tenant.with("Retain", "spec", "lifecycle", "deletionPolicy"));
+            return Optional.of("retain a tenant that never had data");
+        }
         if (problem.contains("kubectl annotate tcp acme " + UpgradeState.ANNOTATION + "-")) {
             administrator.update(tenant.withAnnotation(UpgradeState.ANNOTATION, null));
             return Optional.of("try the release again");
@@ -98,7 +108,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                         return "restore a snapshot";
                     });
         }
-        if (problem.contains("rotate key EncryptionKeys")) {
+        if (problem.contains("rotate key EncryptionKeys") && Simulation.isReady(tenant)) {
             return Optional.of(actions.calls().reEncrypt(process));
         }
         Matcher empty = EMPTY_CLAIM.matcher(problem);

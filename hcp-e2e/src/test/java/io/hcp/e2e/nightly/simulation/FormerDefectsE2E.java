@@ -25,10 +25,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Reintroduces each defect in a copy of one source file, whose classes override the library's in a separate JVM. */
-@EndToEnd(name = "simulation-defects", method = "Puts three fixed defects back; the simulation must find each")
+@EndToEnd(name = "simulation-defects", method = "Puts six fixed defects back; the simulation must find each")
 class FormerDefectsE2E {
     private static final Path SOURCES =
             Checkout.TOP.resolve("hcp-core/kubernetes/src/main/java/io/hcp/core/internal/cluster");
+    private static final String ENGINE =
+            Checkout.TOP.resolve("hcp-core/engine/src/main/java/io/hcp/core/internal") + "/";
     private static final int MOST_HISTORIES = 1_000;
 
     record Defect(String name, String file, String right, String wrong) {
@@ -54,7 +56,22 @@ class FormerDefectsE2E {
                         "a restore from a backup runs again",
                         "operation/RequestedWork.java",
                         "requireNew(request, outcome);",
-                        ""));
+                        ""),
+                new Defect(
+                        "KMS is taken for no encryption",
+                        ENGINE + "blueprint/EncryptionFile.java",
+                        "Optional.of(writer.kms(true).build())",
+                        "Optional.empty()"),
+                new Defect(
+                        "an older custom resource replaces the keys",
+                        "state/TenantResourceClient.java",
+                        ".map(copies()::correct)",
+                        ""),
+                new Defect(
+                        "older rotated keys are believed",
+                        "state/DataRecords.java",
+                        "if (!isDamaged &&",
+                        "if (false &&"));
     }
 
     @ParameterizedTest

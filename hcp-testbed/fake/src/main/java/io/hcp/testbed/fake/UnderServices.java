@@ -52,7 +52,10 @@ public final class UnderServices {
                     .map(port -> port.get("nodePort"))
                     .filter(Number.class::isInstance)
                     .forEach(port -> requireOfNodes(service, ((Number) port).longValue()));
-            return service;
+            boolean requestsAddress = isBalanced(service)
+                    && service.text(SPEC, "loadBalancerIP").isPresent()
+                    && service.object("status").isEmpty();
+            return requestsAddress ? service.with(ingress(service, 0), "status", "loadBalancer", "ingress") : service;
         }
         boolean balanced = isBalanced(service);
         // LoadBalancer Services and other Services are numbered separately. Creating a Service of one group then
