@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - ''
@@ -70,7 +70,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - hcp.io
@@ -336,7 +336,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - ''
@@ -354,7 +354,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - hcp.io
@@ -380,7 +380,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - hcp.io

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -2868,13 +2868,6 @@ spec:
                     maxLength: 12
                     pattern: '^(?:v?\d{1,3}\.\d{1,3}\.\d{1,3})$'
                     type: string
-                    x-kubernetes-validations:
-                    - rule: int(self.replace('v', '').split('.')[0]) < int(oldSelf.replace('v',
-                        '').split('.')[0]) || (int(self.replace('v', '').split('.')[0])
-                        == int(oldSelf.replace('v', '').split('.')[0]) && int(self.replace('v',
-                        '').split('.')[1]) <= int(oldSelf.replace('v', '').split('.')[1])
-                        + 1)
-                      message: upgrade by one minor version at a time
                   featureGates:
                     additionalProperties:
                       type: boolean
@@ -5037,8 +5030,9 @@ spec:
                     - Snapshot
                     type: string
                   snapshotRecipient:
-                    description: Public key (age recipient) with which the final snapshot
-                      is encrypted. Required if deletionPolicy is Snapshot.
+                    description: Public key (age recipient) for the final snapshot,
+                      and for the snapshot before an upgrade by several minor versions.
+                      Required if deletionPolicy is Snapshot, or with allowMultiMinorUpgrade.
                     type: string
                   maintenanceWindow:
                     description: Time window in which requested upgrades and automatic
@@ -5082,11 +5076,28 @@ spec:
                     - start
                     - duration
                     type: object
+                  allowMultiMinorUpgrade:
+                    description: Allows kubernetes.version to rise by several minor
+                      versions at once. The tenant passes through each of them, after
+                      a snapshot for snapshotRecipient.
+                    type: boolean
+                  ignoreKubeletSkew:
+                    description: Allows kubernetes.version to rise although kubelets
+                      would then be more than three minor versions behind.
+                    type: boolean
                 type: object
             required:
             - kubernetes
             type: object
             x-kubernetes-validations:
+            - rule: '!has(self.kubernetes) || !has(oldSelf.kubernetes) || int(self.kubernetes.version.replace(''v'',
+                '''').split(''.'')[0]) < int(oldSelf.kubernetes.version.replace(''v'',
+                '''').split(''.'')[0]) || (int(self.kubernetes.version.replace(''v'',
+                '''').split(''.'')[0]) == int(oldSelf.kubernetes.version.replace(''v'',
+                '''').split(''.'')[0]) && (int(self.kubernetes.version.replace(''v'',
+                '''').split(''.'')[1]) <= int(oldSelf.kubernetes.version.replace(''v'',
+                '''').split(''.'')[1]) + 1 || self.?lifecycle.?allowMultiMinorUpgrade.orValue(false)))'
+              message: upgrade by one minor version at a time, or set lifecycle.allowMultiMinorUpgrade
             - rule: '!oldSelf.?tenantId.hasValue() || self.?tenantId.hasValue()'
               message: 'leave tenantId unchanged: the field is immutable; to use another
                 value, create a new tenant'
@@ -5269,7 +5280,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5770,7 +5781,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5892,7 +5903,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6104,7 +6115,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6214,7 +6225,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6335,7 +6346,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 spec:
   group: hcp.io
   scope: Namespaced

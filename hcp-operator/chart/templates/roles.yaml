@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - ''
@@ -43,7 +43,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - hcp.io
@@ -308,7 +308,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - ''
@@ -325,7 +325,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - hcp.io
@@ -350,7 +350,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '10'
+    hcp.io/crd-revision: '11'
 rules:
 - apiGroups:
   - hcp.io

@@ -20,7 +20,8 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
 
     /**
      * The public key with which the tenant's final snapshot is encrypted: an age recipient, starting with {@code age1}.
-     * It is required if the deletion policy is {@link DeletionPolicy#SNAPSHOT}, and for {@link #allowMultiMinorUpgrade()}.
+     * It is required if the deletion policy is {@link DeletionPolicy#SNAPSHOT}, and for {@link
+     * #allowMultiMinorUpgrade()}.
      */
     @Value.Redacted // Hidden in toString(), because a user may paste the private key here by mistake.
     public abstract Optional<String> snapshotRecipient();
@@ -30,7 +31,8 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
 
     /**
      * Whether the spec's Kubernetes version may rise by several minor versions at once. The tenant then passes through
-     * each of them, after a snapshot for {@link #snapshotRecipient()}. Default: false. Not supported by the local backend.
+     * each of them, after a snapshot for {@link #snapshotRecipient()}. Default: false. Not supported by the local
+     * backend.
      */
     @Value.Default
     public boolean allowMultiMinorUpgrade() {

@@ -5,6 +5,7 @@ import io.hcp.core.internal.snapshotstore.BucketReceipt;
 import io.hcp.core.internal.snapshotstore.DeletionRecord;
 import io.hcp.core.internal.snapshotstore.SnapshotName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Chooses the snapshot to restore for each tenant from a bucket listing. Does no I/O. */
 final class RecoveryPlan {
+    /** A copy that has outlived the original by this time is not a drill: the tenant has moved. */
+    private static final Duration MOVED = Duration.ofDays(7);
+
     private RecoveryPlan() {}
 
     static List<RecoveredTenant> of(List<String> objects, SortedSet<String> chosen, Instant before, Instant now) {
@@ -49,7 +53,7 @@ final class RecoveryPlan {
             boolean gone =
                     newest.last() || !deleted.getOrDefault(tenant, Instant.MIN).isBefore(newest.takenAt());
             Optional<SnapshotName> ofOriginal = continuedElsewhere(all, newest, now);
-            if (ofOriginal.isPresent() && chosen.isEmpty()) {
+            if (ofOriginal.isPresent() && chosen.isEmpty() && !gone) {
                 plan.add(new RecoveredTenant(tenant, Outcome.FAILED, newest.name(), forked(newest, ofOriginal.get())));
                 continue;
             }
@@ -98,7 +102,8 @@ final class RecoveryPlan {
                         .filter(other -> other.origin().orElseThrow().isBefore(restored)
                                 && other.takenAt().isAfter(restored)
                                 && !other.isInFuture(now))
-                        .max(Comparator.comparing(SnapshotName::takenAt)));
+                        .max(Comparator.comparing(SnapshotName::takenAt)))
+                .filter(other -> !other.last() && other.takenAt().plus(MOVED).isAfter(newest.takenAt()));
     }
 
     private static Stream<SnapshotName> ofOtherClusters(List<SnapshotName> all, SnapshotName newest) {

@@ -100,7 +100,8 @@ abstract class SnapshotPlace {
 
     /**
      * Returns the sorted paths of the snapshots to delete, so that only the {@code newest} most recent snapshots
-     * remain. If several tenants have had this name, the snapshots of each tenant id are counted separately, and so are those of a copy in another under cluster.
+     * remain. If several tenants have had this name, the snapshots of each tenant id are counted separately, and so are
+     * those of a copy in another under cluster.
      */
     final List<Path> outdated(String tenant, int newest) {
         return replaceable(tenant, Instant.now())

@@ -53,7 +53,7 @@ class FeaturePackagesTest {
             Map.entry("probe", "ProbeResult QuotaSteps StoredAmount TenantProbe"),
             Map.entry(
                     "provisioning",
-                    "BootstrapSteps ControlPlaneSteps Provisioner ProvisioningBlockers ProvisioningPlanner ReadinessSteps RequestedChanges RolloutSteps SpecReferences SpecResolver SpecSteps TenantInspector TenantObserver VersionChange"),
+                    "BootstrapSteps ControlPlaneSteps Provisioner ProvisioningBlockers ProvisioningPlanner ReadinessSteps RenderRevisionUpgrade RequestedChanges RolloutSteps SpecReferences SpecResolver SpecSteps TenantInspector TenantObserver VersionChange"),
             Map.entry("rotation", "RotationPlanner RotationState RotationStore RotationText"),
             Map.entry("snapshot", "Schedules"),
             Map.entry("upgrade", "UpgradePath"));

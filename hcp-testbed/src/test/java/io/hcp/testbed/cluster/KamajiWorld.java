@@ -35,7 +35,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** A tenant of Kamaji on the in-memory under cluster, with its data in a shared etcd. Kamaji's operator is not simulated. */
+/**
+ * A tenant of Kamaji on the in-memory under cluster, with its data in a shared etcd. Kamaji's operator is not
+ * simulated.
+ */
 public final class KamajiWorld {
 
     public static final Duration LIMIT = Duration.ofHours(1);

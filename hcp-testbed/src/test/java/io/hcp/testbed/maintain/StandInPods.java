@@ -24,6 +24,7 @@ import io.hcp.testbed.fake.ServingCertificate;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -126,10 +127,15 @@ record StandInPods(KubernetesClient client, String namespace) implements Pods {
         throw new UnsupportedOperationException("nothing runs in pod " + name);
     }
 
-    /** Returns a connection that answers every request with 404. */
+    /** Returns a connection on which this pod holds each Lease, and all other requests get 404. */
     @Override
     public TenantConnection connect(String pod, TenantPki authorities) {
-        return (method, path, body, headers) -> new HttpAnswer(404, "{}");
+        return (method, path, body, headers) -> path.contains("/leases/")
+                ? new HttpAnswer(
+                        200,
+                        "{\"spec\": {\"holderIdentity\": \"%s_1\", \"renewTime\": \"%s\"}}"
+                                .formatted(pod, Instant.now()))
+                : new HttpAnswer(404, "{}");
     }
 
     @Override

@@ -181,4 +181,8 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
                 })
                 + "re-encrypt";
     }
+
+    String resumeRotation(SimulatedProcess process) {
+        return call(process, hcp -> hcp.rotations().resume(NAME)) + "resume the rotation";
+    }
 }

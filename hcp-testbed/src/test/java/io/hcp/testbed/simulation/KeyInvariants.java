@@ -20,7 +20,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The invariants about keys: nothing is stored unencrypted, nothing revoked is accepted, no foreign Secret is mounted. */
+/**
+ * The invariants about keys: nothing is stored unencrypted, nothing revoked is accepted, no foreign Secret is mounted.
+ */
 final class KeyInvariants {
     private static final Pattern PEM = Pattern.compile("(?s)-----BEGIN.*?-----END");
     private static final String BUNDLE = "pki.ca-bundle.crt";

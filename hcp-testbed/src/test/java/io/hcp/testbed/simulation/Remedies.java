@@ -47,9 +47,13 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 return "restore the annotation";
             });
         }
-        if (tenant.isDeleting() && problem.contains("Retain") && model.hasKamaji() && !model.isBeingAdopted()) {
-            administrator.update(tenant.with("Retain", "spec", "lifecycle", "deletionPolicy"));
-            return Optional.of("retain a tenant that never had data");
+        if (tenant.isDeleting()
+                && problem.contains("deletionPolicy to")
+                && model.hasKamaji()
+                && !model.isBeingAdopted()) {
+            String policy = problem.contains("deletionPolicy to Delete") ? "Delete" : "Retain";
+            administrator.update(tenant.with(policy, "spec", "lifecycle", "deletionPolicy"));
+            return Optional.of("policy " + policy + " for a tenant that never had data");
         }
         if (problem.contains("kubectl annotate tcp acme " + UpgradeState.ANNOTATION + "-")) {
             administrator.update(tenant.withAnnotation(UpgradeState.ANNOTATION, null));
@@ -107,6 +111,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                         String unused = actions.calls().restore(process, snapshot);
                         return "restore a snapshot";
                     });
+        }
+        if (problem.contains("waits to be resumed")) {
+            return Optional.of(actions.calls().resumeRotation(process));
         }
         if (problem.contains("rotate key EncryptionKeys") && Simulation.isReady(tenant)) {
             return Optional.of(actions.calls().reEncrypt(process));

@@ -248,7 +248,10 @@ final class SimulatedProcess {
                 : answer;
     }
 
-    /** A request to the under cluster can be suspended after its Lease was checked. Datastores have no preconditions that would stop that. */
+    /**
+     * A request to the under cluster can be suspended after its Lease was checked. Datastores have no preconditions
+     * that would stop that.
+     */
     private @Nullable Object deliver(Object target, Method method, Object[] arguments) {
         if ((suspendsAtKeys && !(target instanceof EtcdKeys)) || --untilSuspension != 0) {
             return invoke(target, method, arguments);

@@ -20,7 +20,10 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One run of a history: two processes of the library, tenant acme with its clients, and a neighbour in a shared datastore. */
+/**
+ * One run of a history: two processes of the library, tenant acme with its clients, and a neighbour in a shared
+ * datastore.
+ */
 public final class Simulation {
     private static final int PROCESSES = 2;
     /** Longer than a rollout that times out, followed by the longest backoff. */

@@ -72,7 +72,9 @@ public record FakeApiServer(int minor, Optional<String> writeKey, Map<String, St
         return new StoredValue(writeKey, writeKey.map(fingerprints::get).orElse(""), minor, content);
     }
 
-    /** Returns whether a request for a stored Secret succeeds. The real API server answers with status 500 otherwise. */
+    /**
+     * Returns whether a request for a stored Secret succeeds. The real API server answers with status 500 otherwise.
+     */
     public boolean canRead(StoredValue value) {
         return value.isReadableWith(fingerprints, minor);
     }

@@ -77,6 +77,7 @@ import io.hcp.core.internal.cluster.upgrade.CheckedRollout;
 import io.hcp.core.internal.cluster.upgrade.ClusterUpgrade;
 import io.hcp.core.internal.cluster.upgrade.SnapshotBeforeUpgrade;
 import io.hcp.core.internal.cluster.upgrade.UpgradeObserver;
+import io.hcp.core.internal.cluster.upgrade.UpgradeOperations;
 import io.hcp.core.internal.cluster.upgrade.UpgradePlanner;
 import io.hcp.core.internal.cluster.upgrade.UpgradePreflight;
 import io.hcp.core.internal.cluster.upgrade.UpgradeSteps;
@@ -195,7 +196,7 @@ final class TenantFeatures implements ManagedTenant {
                         store,
                         nodes),
                 rollouts);
-        UpgradeObserver upgrades = upgrades(b, rollouts);
+        UpgradeObserver upgrades = upgrades(b, spec, rollouts);
         planning =
                 new TenantPlanning(b.resource, b.reader, resolver, provisioner, rotations, upgrades, deletion, adopter);
         rotation = new ClusterRotation(
@@ -255,19 +256,21 @@ final class TenantFeatures implements ManagedTenant {
                 new QuorumRecovery(b.resource, b.workloads, b.status, start, roll, waits));
     }
 
-    private static UpgradeObserver upgrades(TenantBase b, RolloutSteps rollouts) {
+    private static UpgradeObserver upgrades(TenantBase b, SpecSteps spec, RolloutSteps rollouts) {
+        var operations = new UpgradeOperations(b.objects);
         var steps = new UpgradeSteps(
                 b.resource,
                 b.journal,
                 b.status,
                 rollouts.controlPlane(),
                 new CheckedRollout(b.time, b.watch, b.apiServers),
-                new SnapshotBeforeUpgrade(b.cluster, b.time, b.resource, b.journal));
+                new SnapshotBeforeUpgrade(b.cluster, b.time, b.resource, b.journal),
+                operations);
         return new UpgradeObserver(
-                b.objects,
+                operations,
                 b.resource,
                 new UpgradePreflight(b.cluster.pods(), b.apiServers),
-                new UpgradePlanner(b.resource, steps, rollouts));
+                new UpgradePlanner(b.resource, steps, spec, rollouts));
     }
 
     private static DeletionPlanner deletion(TenantBase b, EtcdStart etcd) {

@@ -82,9 +82,7 @@ public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectC
             throw violation("would lack the encryption keys " + String.join(", ", missing));
         }
         // When encryption is turned on, one rollout only distributes the key.
-        boolean isTurnedOn = live.filter(found ->
-                        !encrypts(cache.secrets().encryptionConfig(found).orElse("")))
-                .isPresent();
+        boolean isTurnedOn = live.filter(found -> !mayEncrypt(found)).isPresent();
         if (asksForEncryption(tenant) && !encrypts(config) && !isTurnedOn) {
             throw violation("would store objects unencrypted");
         }
@@ -93,14 +91,21 @@ public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectC
     /** Replicas of earlier render revisions mount this Secret, and read it again when they restart. */
     private void requireStillEncrypted(StepContext context, ClusterObject secret) {
         boolean encrypted = cache.get(Kind.DEPLOYMENT, names.controlPlane())
-                .flatMap(live -> cache.secrets().encryptionConfig(new DeploymentView(live).template()))
-                .filter(ReplicaInvariants::encrypts)
+                .filter(live -> mayEncrypt(new DeploymentView(live).template()))
                 .isPresent();
         String next = new String(
                 Base64.getDecoder().decode(secret.text("data", CONFIG).orElse("")), StandardCharsets.UTF_8);
         if (encrypted && !encrypts(next) && asksForEncryption(context.record())) {
             throw violation("would store objects unencrypted");
         }
+    }
+
+    /** Also true if the template's config is lost. */
+    private boolean mayEncrypt(PodView template) {
+        return cache.secrets()
+                .encryptionConfig(template)
+                .map(ReplicaInvariants::encrypts)
+                .orElseGet(() -> template.mentions(EncryptionFile.NAME));
     }
 
     private static boolean asksForEncryption(TenantRecord tenant) {

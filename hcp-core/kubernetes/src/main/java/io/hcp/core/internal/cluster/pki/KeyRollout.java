@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /**
  * Switches API servers to another encryption key in two rollouts. The first rollout lets every replica decrypt with the
- * new key, and the second makes the replicas encrypt with it. The encryption config of the Deployment shows which rollout is next.
+ * new key, and the second makes the replicas encrypt with it. The encryption config of the Deployment shows which
+ * rollout is next.
  */
 public final class KeyRollout {
     private KeyRollout() {}

@@ -54,7 +54,8 @@ public record Provisioner(
         if (observed.authorities() == CaPresence.ABSENT) {
             references.requireAuthorities(spec);
         }
-        Optional<DesiredObjects> desired = observer.render(stored, spec, running, isChange);
+        Optional<DesiredObjects> desired =
+                observer.render(stored, running, isChange && requested.upgrade().isEmpty());
         ClusterPlanBuilder plan = new ClusterPlanBuilder(spec, desired, observer.withAdmission(observed, desired));
         return new ClusterPlan(planner.plan(kind, plan, requested), changesSeen, silence);
     }

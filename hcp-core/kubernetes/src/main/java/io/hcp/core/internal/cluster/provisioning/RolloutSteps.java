@@ -5,8 +5,9 @@ import io.hcp.core.internal.cluster.etcd.EtcdSteps;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 
 /**
- * Adds the rollouts that occur several times in one plan: after each stage of a rotation, and for each version of an upgrade. Each step applies
- * the tenant's state as it is when the step runs, and does nothing if the pods already match.
+ * Adds the rollouts that occur several times in one plan: after each stage of a rotation, and for each version of an
+ * upgrade. Each step applies the tenant's state as it is when the step runs, and does nothing if the pods already
+ * match.
  */
 public record RolloutSteps(
         CertificateSteps certificates,

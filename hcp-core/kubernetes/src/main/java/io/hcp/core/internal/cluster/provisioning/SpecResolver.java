@@ -6,6 +6,7 @@ import io.hcp.core.internal.cluster.endpoint.EgressChoice;
 import io.hcp.core.internal.cluster.endpoint.ServiceState;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.AcceptedSpecs;
 import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StoredTenant;
@@ -54,10 +55,17 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                     // A restore replaces the data, so the version that wrote the current data does not matter.
                     UnaryOperator<TenantControlPlane> from = spec ->
                             restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec;
-                    SpecValidator.checkChange(from.apply(before.servedSpec()), resolved);
+                    Optional<UpgradeState> upgrade =
+                            stored.resource().flatMap(tenant -> UpgradeState.inProgress(tenant.object()));
+                    if (upgrade.filter(UpgradeState::isRollingBack).isEmpty()) {
+                        SpecValidator.checkChange(from.apply(before.servedSpec()), resolved);
+                    }
+                    upgrade.ifPresent(open -> SpecValidator.checkChange(
+                            from.apply(before.spec().withKubernetesVersion(open.reached())), resolved));
                     stored.resource()
                             .flatMap(TenantResource::chosenSpec)
-                            .ifPresent(chosen -> SpecValidator.checkChange(from.apply(chosen), resolved));
+                            .ifPresent(chosen -> SpecValidator.checkChange(
+                                    chosen.withKubernetesVersion(resolved.kubernetesVersion()), resolved));
                 });
         return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
     }

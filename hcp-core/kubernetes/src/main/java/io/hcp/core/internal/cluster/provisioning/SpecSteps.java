@@ -116,7 +116,8 @@ public record SpecSteps(
         retentionNote().ifPresent(secret -> cache.update(lease, TenantResource.returned(secret)));
     }
 
-    private ClusterStep adoptRevision() {
+    /** Returns the step that moves the tenant to the newest render revision that restarts no additional pods. */
+    public ClusterStep adoptRevision() {
         return ClusterStep.of("adopt newer rules", Duration.ofMillis(100), context -> {
             TenantRecord planned = TenantRecord.planned(context.spec(), Optional.of(context.record()));
             int next = RenderRevisionUpgrade.next(

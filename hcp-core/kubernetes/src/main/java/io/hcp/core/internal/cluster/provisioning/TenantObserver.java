@@ -187,11 +187,8 @@ public record TenantObserver(
     /**
      * Renders the desired objects. Returns empty if the tenant has no address yet, or if its stored state is lost. A
      * newer version of the pod templates is considered only if the spec has changed.
-     *
-     * @param running the spec to render: {@code desired}, with the Kubernetes version from before a pending upgrade
      */
-    Optional<DesiredObjects> render(
-            StoredTenant stored, TenantControlPlane desired, TenantControlPlane running, boolean isChange) {
+    Optional<DesiredObjects> render(StoredTenant stored, TenantControlPlane desired, boolean isChange) {
         if (!new ClientEndpoint(desired).isKnown() || stored.isLost()) {
             return Optional.empty();
         }
@@ -205,8 +202,8 @@ public record TenantObserver(
                         rendering,
                         workload -> drift.isExchanged(workload, stored.live(workload.kind(), workload.name())))
                 : planned.renderRevision();
-        return Optional.of(rendering.apply(planned.withSpec(running)
-                .withRenderRevision(Math.max(RenderRevisionUpgrade.least(planned), revision))));
+        return Optional.of(
+                rendering.apply(planned.withRenderRevision(Math.max(RenderRevisionUpgrade.least(planned), revision))));
     }
     /**
      * Returns the observed state with the differences between desired and live objects added. Dry runs are used to find

@@ -26,7 +26,9 @@ public final class RunningVersion {
                 .or(() -> tenant.recordAnnotation().flatMap(RecordAnnotation::servedVersion));
     }
 
-    /** Like {@link #committed}, but also for a tenant of the library's first release, which has it only in its status. */
+    /**
+     * Like {@link #committed}, but also for a tenant of the library's first release, which has it only in its status.
+     */
     public static Optional<KubernetesVersion> of(TenantResource tenant) {
         return committed(tenant)
                 .or(() -> tenant.object().text("status", "version").map(KubernetesVersion::parse));

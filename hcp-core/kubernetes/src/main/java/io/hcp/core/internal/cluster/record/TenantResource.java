@@ -402,8 +402,8 @@ public record TenantResource(ClusterObject object) {
     }
 
     /**
-     * Returns the tenant's spec, with the version that runs, and its internal state if the tenant has ever served clients and has an address. The
-     * address is missing if a user has removed it from the spec to get a new address.
+     * Returns the tenant's spec, with the version that runs, and its internal state if the tenant has ever served
+     * clients and has an address. The address is missing if a user has removed it from the spec to get a new address.
      */
     public Optional<TenantRecord> servedRecord() {
         return isBootstrapped()

@@ -10,6 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  * @param inSpec whether the spec names the target version, and stays as its author wrote it. Otherwise the upgrade
  *     writes each version to the spec
  * @param failed the releases whose replicas have failed on this tenant
+ * @param formerRevision the render revision to which a failure rolls back, if the upgrade may adopt a newer one
  */
 public record UpgradeState(
         Optional<String> request,
@@ -32,7 +35,8 @@ public record UpgradeState(
         boolean tried,
         Optional<String> problem,
         boolean inSpec,
-        List<KubernetesVersion> failed) {
+        List<KubernetesVersion> failed,
+        OptionalInt formerRevision) {
     public static final String ANNOTATION = "hcp.io/upgrade";
 
     public UpgradeState {
@@ -43,24 +47,40 @@ public record UpgradeState(
                 .toList();
     }
 
+    /** Returns the state of an upgrade to the version in the spec. */
+    public static UpgradeState toSpec(
+            KubernetesVersion from, List<KubernetesVersion> path, List<KubernetesVersion> failed) {
+        return new UpgradeState(
+                Optional.empty(), from, path, true, Optional.empty(), true, failed, OptionalInt.empty());
+    }
+
     /** Reads the state from a custom resource, adjusted to the version in its spec. */
     public static Optional<UpgradeState> of(ClusterObject tenant) {
-        Optional<String> text = tenant.annotation(ANNOTATION);
-        if (text.isEmpty()) {
+        try {
+            return stored(tenant)
+                    .map(state -> state.at(KubernetesVersion.parse(
+                            tenant.text("spec", "kubernetes", "version").orElse(""))));
+        } catch (InvalidSpecException e) {
             return Optional.empty();
         }
-        ClusterObject tree = new ClusterObject(Kind.TENANT, Models.read(text.get()));
+    }
+
+    /** Reads the state as it was last stored. Returns empty if it is missing or damaged. */
+    public static Optional<UpgradeState> stored(ClusterObject tenant) {
         try {
-            return Optional.of(new UpgradeState(
+            return tenant.annotation(ANNOTATION)
+                    .map(text -> new ClusterObject(Kind.TENANT, Models.read(text)))
+                    .map(tree -> new UpgradeState(
                             tree.text("request"),
                             KubernetesVersion.parse(tree.text("reached").orElse("")),
                             versions(tree, "remaining"),
                             Boolean.TRUE.equals(tree.tree().get("tried")),
                             tree.text("problem"),
                             Boolean.TRUE.equals(tree.tree().get("inSpec")),
-                            versions(tree, "failed"))
-                    .at(KubernetesVersion.parse(
-                            tenant.text("spec", "kubernetes", "version").orElse(""))));
+                            versions(tree, "failed"),
+                            IntStream.of((int) tree.number("formerRevision"))
+                                    .filter(revision -> revision > 0)
+                                    .findFirst()));
         } catch (InvalidSpecException e) {
             return Optional.empty();
         }
@@ -90,7 +110,7 @@ public record UpgradeState(
                 .toList();
         return specVersion.compareTo(reached) < 0 || path.isEmpty()
                 ? stopped("spec.kubernetes.version was changed to " + specVersion)
-                : new UpgradeState(request, reached, path, true, Optional.empty(), true, failed);
+                : new UpgradeState(request, reached, path, true, Optional.empty(), true, failed, formerRevision);
     }
 
     private boolean expects(KubernetesVersion specVersion) {
@@ -114,6 +134,7 @@ public record UpgradeState(
         if (!failed.isEmpty()) {
             tree.put("failed", texts(failed));
         }
+        formerRevision.ifPresent(revision -> tree.put("formerRevision", revision));
         return tenant.withAnnotation(ANNOTATION, JsonText.write(tree));
     }
 
@@ -148,40 +169,63 @@ public record UpgradeState(
                 tried,
                 Optional.empty(),
                 inSpec,
-                failed.stream().filter(version -> !path.contains(version)).toList());
+                failed.stream().filter(version -> !path.contains(version)).toList(),
+                formerRevision);
+    }
+
+    public UpgradeState withPath(List<KubernetesVersion> path) {
+        return new UpgradeState(request, reached, path, tried, problem, inSpec, failed, formerRevision);
     }
 
     /** Returns a copy that records that the images and the capacity were tested. */
     public UpgradeState asTried() {
-        return new UpgradeState(request, reached, remaining, true, problem, inSpec, failed);
+        return new UpgradeState(request, reached, remaining, true, problem, inSpec, failed, formerRevision);
     }
 
     /** Returns a copy that records that every replica runs the next version. */
     public UpgradeState withReplicasUpgraded() {
-        return new UpgradeState(request, next(), remaining, tried, Optional.empty(), inSpec, failed);
+        return new UpgradeState(
+                request, next(), remaining, tried, Optional.empty(), inSpec, failed, OptionalInt.empty());
     }
 
     /** Returns a copy with the reached version removed from {@code remaining}. */
     public UpgradeState advanced() {
         List<KubernetesVersion> later =
                 remaining.stream().filter(version -> !version.equals(reached)).toList();
-        return new UpgradeState(request, reached, later, tried, problem, inSpec, failed);
+        return new UpgradeState(request, reached, later, tried, problem, inSpec, failed, formerRevision);
     }
 
     /** Returns a copy that is marked for rollback, and in which the next release counts as failed. */
     public UpgradeState rollingBack(String why) {
         List<KubernetesVersion> all =
                 Stream.concat(failed.stream(), Stream.of(next())).toList();
-        return new UpgradeState(request, reached, remaining, tried, Optional.of(why), inSpec, all);
+        return new UpgradeState(request, reached, remaining, tried, Optional.of(why), inSpec, all, formerRevision);
+    }
+
+    /** Returns a copy that is marked for rollback because the user has asked for the former version. */
+    public UpgradeState withdrawn() {
+        return new UpgradeState(
+                request,
+                reached,
+                remaining,
+                tried,
+                Optional.of("spec.kubernetes.version was set back"),
+                inSpec,
+                failed,
+                formerRevision);
+    }
+
+    public UpgradeState withFormerRevision(int revision) {
+        return new UpgradeState(request, reached, remaining, tried, problem, inSpec, failed, OptionalInt.of(revision));
     }
 
     /** Returns a copy that has ended before any replica was replaced. */
     public UpgradeState stopped(String why) {
-        return new UpgradeState(request, reached, List.of(), tried, Optional.of(why), inSpec, failed);
+        return new UpgradeState(request, reached, List.of(), tried, Optional.of(why), inSpec, failed, formerRevision);
     }
 
     /** Returns a copy with no remaining versions. */
     public UpgradeState ended() {
-        return new UpgradeState(request, reached, List.of(), tried, problem, inSpec, failed);
+        return new UpgradeState(request, reached, List.of(), tried, problem, inSpec, failed, formerRevision);
     }
 }

@@ -77,6 +77,14 @@ public record RestoreSteps(
                                 .map(upgrade -> upgrade.ended().on(object))
                                 .orElse(object));
             }
+            if (resource.known()
+                    .flatMap(tenant -> UpgradeState.inProgress(tenant.object()))
+                    .isEmpty()) {
+                // The restored data may need a newer version, from which there is no rollback.
+                KubernetesVersion version = context.plannedSpec().kubernetesVersion();
+                data.records()
+                        .change(lease, record -> record.needsNewerThan(version) ? record : record.withVersion(version));
+            }
             if (goesBack(context)) {
                 lowerVersion(context, restoration);
             }

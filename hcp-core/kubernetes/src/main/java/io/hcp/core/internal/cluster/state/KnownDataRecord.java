@@ -2,11 +2,13 @@ package io.hcp.core.internal.cluster.state;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.KubernetesVersion;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.DataRecordText;
 import io.hcp.core.internal.cluster.record.KeyProgress;
+import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
@@ -53,7 +55,8 @@ record KnownDataRecord(Optional<DataRecord> inSecret, Optional<DataRecord> inDat
     /** Returns the custom resource with its stored state corrected by the newest record. */
     ClusterObject correct(ClusterObject tenant) {
         return keys.flatMap(present -> newest(tenant)
-                        .map(record -> withoutOvertakenUpgrade(withState(tenant, record, present), record)))
+                        .map(record -> withUnfinishedUpgrade(
+                                withoutOvertakenUpgrade(withState(tenant, record, present), record), record)))
                 .orElse(tenant);
     }
 
@@ -74,6 +77,34 @@ record KnownDataRecord(Optional<DataRecord> inSecret, Optional<DataRecord> inDat
                 .filter(upgrade -> upgrade.isInProgress() && record.needsNewerThan(upgrade.reached()))
                 .map(upgrade -> upgrade.ended().on(tenant))
                 .orElse(tenant);
+    }
+
+    /**
+     * Restores the state of an upgrade whose replicas have started but not passed, if its annotation was lost or the
+     * user has set the former version again. Otherwise the unchecked version would count as the one that runs.
+     */
+    private static ClusterObject withUnfinishedUpgrade(ClusterObject tenant, DataRecord record) {
+        Optional<KubernetesVersion> started = new TenantResource(tenant)
+                .recordAnnotation()
+                .filter(state -> state.restoring().isEmpty())
+                .flatMap(RecordAnnotation::servedVersion)
+                .filter(served -> record.version()
+                        .filter(passed -> passed.compareTo(served) < 0)
+                        .isPresent())
+                .filter(served -> !tenant.text("status", "version").equals(Optional.of(served.toString())));
+        if (started.isEmpty() || UpgradeState.inProgress(tenant).isPresent()) {
+            return tenant;
+        }
+        KubernetesVersion passed = record.version().orElseThrow();
+        Optional<UpgradeState> stored = UpgradeState.stored(tenant);
+        if (ReleaseCatalog.bundled().find(passed).isEmpty()
+                || stored.filter(state -> state.reached().compareTo(passed) > 0).isPresent()) {
+            return tenant;
+        }
+        UpgradeState state = stored.filter(
+                        open -> open.isInProgress() && open.reached().equals(passed))
+                .orElseGet(() -> UpgradeState.toSpec(passed, List.of(started.get()), List.of()));
+        return (specVersion(tenant).equals(Optional.of(passed)) ? state.withdrawn() : state).on(tenant);
     }
 
     /** Returns the custom resource with the Kubernetes version that its data needs, if its spec has an older one. */

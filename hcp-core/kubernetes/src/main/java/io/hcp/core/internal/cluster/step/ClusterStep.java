@@ -37,7 +37,8 @@ public record ClusterStep(
         });
     }
     /**
-     * Returns a step that may write another Kubernetes version to the spec. It must then call {@link StepContext#announceSpec}.
+     * Returns a step that may write another Kubernetes version to the spec. It must then call {@link
+     * StepContext#announceSpec}.
      */
     public static ClusterStep changingSpec(String id, Duration typicalDuration, Function<StepContext, String> action) {
         return new ClusterStep(id, typicalDuration, Optional.empty(), Downtime.NONE, action);

@@ -29,6 +29,7 @@ import io.hcp.core.internal.plan.Obstacles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -126,7 +127,8 @@ public record ClusterUpgrade(
         boolean inSpec = resource.spec().kubernetesVersion().equals(upgrade.version());
         List<KubernetesVersion> failed =
                 UpgradeState.of(resource.object()).map(UpgradeState::failed).orElse(List.of());
-        return new UpgradeState(request, present, List.of(), false, Optional.empty(), inSpec, failed)
+        return new UpgradeState(
+                        request, present, List.of(), false, Optional.empty(), inSpec, failed, OptionalInt.empty())
                 .along(UpgradePath.of(present, upgrade));
     }
 

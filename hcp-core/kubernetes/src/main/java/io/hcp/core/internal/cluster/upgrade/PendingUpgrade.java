@@ -16,6 +16,8 @@ record PendingUpgrade(UpgradeState state, List<KubernetesVersion> versions, Star
     enum Start {
         /** The custom resource has the state already. */
         RECORDED,
+        /** The upgrade is open, but its path may have changed. */
+        RESUME,
         RECORD,
         SNAPSHOT_AND_RECORD,
         /** Records the state before all other steps, because they depend on it. */
@@ -28,6 +30,10 @@ record PendingUpgrade(UpgradeState state, List<KubernetesVersion> versions, Star
         static Findings blocking(Obstacle blocker) {
             return new Findings(List.of(blocker), List.of());
         }
+    }
+
+    boolean isNew() {
+        return start == Start.RECORD || start == Start.SNAPSHOT_AND_RECORD;
     }
 
     static PendingUpgrade recorded(UpgradeState state) {

@@ -7,15 +7,10 @@ import io.hcp.api.model.Upgrade;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.gateway.ClusterObjects;
-import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.provisioning.VersionChange;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.UpgradeState;
-import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.upgrade.PendingUpgrade.Findings;
@@ -23,7 +18,6 @@ import io.hcp.core.internal.cluster.upgrade.PendingUpgrade.Start;
 import io.hcp.core.internal.plan.Changes;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -32,7 +26,10 @@ import java.util.stream.Stream;
  * requested upgrade lead to the same steps.
  */
 public record UpgradeObserver(
-        ClusterObjects objects, TenantResourceClient resource, UpgradePreflight preflight, UpgradePlanner planner) {
+        UpgradeOperations operations,
+        TenantResourceClient resource,
+        UpgradePreflight preflight,
+        UpgradePlanner planner) {
     /** Returns empty if the plan leaves the version as it is, or if the tenant has no data to protect yet. */
     public Optional<VersionChange> pending(PlanKind kind, TenantControlPlane spec, StoredTenant stored) {
         Optional<TenantRecord> before = stored.before(spec)
@@ -48,7 +45,13 @@ public record UpgradeObserver(
                 ? resumed(kind, spec, stored, open.get())
                 : running(stored, before.get())
                         .filter(running -> running.compareTo(spec.kubernetesVersion()) < 0)
-                        .map(running -> started(kind, spec, running, last));
+                        .map(running -> UpgradeState.toSpec(
+                                running,
+                                UpgradePath.of(
+                                        running,
+                                        Upgrade.to(spec.kubernetesVersion().toString())),
+                                last.map(UpgradeState::failed).orElse(List.of())))
+                        .map(state -> started(kind, spec, state, last));
         return pending.map(upgrade -> planner.of(withEtcdAhead(upgrade, stored), stored));
     }
 
@@ -61,27 +64,19 @@ public record UpgradeObserver(
                 .filter(version -> ReleaseCatalog.bundled().find(version).isPresent());
     }
 
+    /** Checks a target that the tenant has not begun to upgrade to. */
     private PendingUpgrade started(
-            PlanKind kind, TenantControlPlane spec, KubernetesVersion running, Optional<UpgradeState> last) {
-        List<KubernetesVersion> path =
-                UpgradePath.of(running, Upgrade.to(spec.kubernetesVersion().toString()));
-        UpgradeState state = new UpgradeState(
-                Optional.empty(),
-                running,
-                path,
-                true,
-                Optional.empty(),
-                true,
-                last.map(UpgradeState::failed).orElse(List.of()));
+            PlanKind kind, TenantControlPlane spec, UpgradeState state, Optional<UpgradeState> last) {
+        List<KubernetesVersion> path = state.remaining();
         // A call of apply is the user's request to try a failed release again.
         Optional<Obstacle> blocker = kind == PlanKind.APPLY
                 ? Optional.empty()
-                : failedRelease(spec, state, last).or(() -> operation(spec));
+                : failedRelease(spec, state, last).or(() -> operations.blocker(spec));
         return new PendingUpgrade(
                 state.along(path),
                 path,
-                path.size() > 1 ? Start.SNAPSHOT_AND_RECORD : Start.RECORD,
-                blocker.map(Findings::blocking).orElseGet(() -> preflight.ofSpecChange(spec, running)));
+                state.target().minor() > state.reached().minor() + 1 ? Start.SNAPSHOT_AND_RECORD : Start.RECORD,
+                blocker.map(Findings::blocking).orElseGet(() -> preflight.ofSpecChange(spec, state.reached())));
     }
 
     private static Optional<Obstacle> failedRelease(
@@ -96,31 +91,12 @@ public record UpgradeObserver(
                         ErrorKind.BLOCKED,
                         "tenant \"%s\" stays on version %s, because release %s has failed and was rolled back%s"
                                 .formatted(spec.name(), state.reached(), version, cause),
-                        "set spec.kubernetes.version to %s or to a later release; or fix the cause, and try again with apply or: kubectl annotate tcp %s %s-"
-                                .formatted(state.reached(), spec.name(), UpgradeState.ANNOTATION)));
-    }
-
-    /** One commit may bring both the version and a TenantOperation, whose checks and snapshot must come first. */
-    private Optional<Obstacle> operation(TenantControlPlane spec) {
-        String version = spec.kubernetesVersion().toString();
-        return OptionalRequest.orElse(List.<ClusterObject>of(), () -> objects.list(Kind.OPERATION, Map.of())).stream()
-                .map(Request::new)
-                .filter(request -> request.tenant().equals(spec.name())
-                        && !request.isDone()
-                        && !request.object().isDeleting())
-                .filter(request -> request.asked("upgrade", "version")
-                        .filter(asked -> asked.equals(version) || asked.equals("v" + version))
-                        .isPresent())
-                .findFirst()
-                .map(
-                        request -> new Obstacle(
-                                ErrorKind.BLOCKED,
-                                "the upgrade to %s is left to %s, which %s"
-                                        .formatted(
-                                                version,
-                                                request.object().id(),
-                                                request.isOpen() ? "has not begun it yet" : "has failed"),
-                                "check the status of that object, or delete it to upgrade without its checks and its snapshot"));
+                        "set spec.kubernetes.version to %s, or to a later release of %s; or fix the cause, and try again with apply or: kubectl annotate tcp %s %s-"
+                                .formatted(
+                                        state.reached(),
+                                        version.minorVersion(),
+                                        spec.name(),
+                                        UpgradeState.ANNOTATION)));
     }
 
     private Optional<PendingUpgrade> resumed(
@@ -144,7 +120,14 @@ public record UpgradeObserver(
                                 Upgrade.to(state.target().toString()).withVia(via))
                                 .stream())
                 .toList();
-        return Optional.of(new PendingUpgrade(state.along(path), path, Start.RECORD, Findings.NONE));
+        Optional<UpgradeState> before = stored.resource().flatMap(tenant -> UpgradeState.stored(tenant.object()));
+        boolean hasNewTarget = !state.target().equals(state.reached())
+                && before.filter(old -> old.isInProgress() && old.target().equals(state.target()))
+                        .isEmpty();
+        return Optional.of(
+                hasNewTarget
+                        ? started(kind, spec, state.withPath(path), before)
+                        : new PendingUpgrade(state.along(path), path, Start.RESUME, Findings.NONE));
     }
 
     /**

@@ -3,7 +3,9 @@ package io.hcp.core.internal.cluster.upgrade;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.Plan;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.provisioning.RolloutSteps;
+import io.hcp.core.internal.cluster.provisioning.SpecSteps;
 import io.hcp.core.internal.cluster.provisioning.VersionChange;
 import io.hcp.core.internal.cluster.provisioning.VersionChange.Position;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -18,7 +20,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Plans the steps of an upgrade, or of its rollback. Sends no request. */
-public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, RolloutSteps rollouts) {
+public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, SpecSteps spec, RolloutSteps rollouts) {
     VersionChange of(PendingUpgrade upgrade, StoredTenant stored) {
         UpgradeState state = upgrade.state();
         Position position = position(state, stored);
@@ -92,9 +94,7 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
 
     private void planFirst(ClusterPlanBuilder plan, PendingUpgrade upgrade) {
         if (upgrade.start() == Start.RECORD_FIRST) {
-            plan.add(
-                    steps.begin(upgrade.state(), List.of()),
-                    "etcd already has the new version, so no rollback is possible");
+            plan.add(steps.begin(upgrade), "etcd already has the new version, so no rollback is possible");
         }
     }
 
@@ -103,6 +103,11 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
         for (KubernetesVersion version : upgrade.versions()) {
             boolean rollsEtcd = plan.spec().dataStore().name().isEmpty() && changesEtcd(plan.version(), version);
             plan.continueAt(version);
+            if (upgrade.isNew() && version.equals(upgrade.state().next()) && hasOlderRules(plan)) {
+                plan.add(
+                        spec.adoptRevision().qualified(version.toString()),
+                        "as far as the affected pods restart anyway");
+            }
             if (!version.equals(upgrade.state().reached())) {
                 plan.add(
                         steps.upgradeTo(version),
@@ -113,18 +118,25 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
         }
     }
 
+    private static boolean hasOlderRules(ClusterPlanBuilder plan) {
+        return plan.observed()
+                .record()
+                .filter(record -> record.renderRevision() < Blueprint.RENDER_REVISION)
+                .isPresent();
+    }
+
     private void planStart(ClusterPlanBuilder plan, PendingUpgrade upgrade) {
         UpgradeState state = upgrade.state();
         if (!state.tried()) {
             plan.add(steps.tryImagesAndRoom(state), "before any replica is replaced");
-        } else if (upgrade.start() == Start.RECORD || upgrade.start() == Start.SNAPSHOT_AND_RECORD) {
+        } else if (upgrade.start() == Start.RESUME || upgrade.isNew()) {
             plan.add(steps.tryImages(state), "before any replica is replaced");
             if (upgrade.start() == Start.SNAPSHOT_AND_RECORD) {
                 plan.add(steps.takeSnapshot(), "the version rises by several minor versions");
             }
             List<String> warnings = upgrade.findings().warnings();
             plan.add(
-                    steps.begin(state, warnings),
+                    steps.begin(upgrade),
                     "from " + state.reached()
                             + warnings.stream()
                                     .map(warning -> ". Warning: " + warning)

@@ -3,10 +3,13 @@ package io.hcp.core.internal.cluster.upgrade;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.KubernetesVersion;
-import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
+import io.hcp.api.plan.PlanKind;
+import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.ControlPlaneSteps;
+import io.hcp.core.internal.cluster.provisioning.RenderRevisionUpgrade;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.Finding;
@@ -18,7 +21,6 @@ import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -33,7 +35,8 @@ public record UpgradeSteps(
         StatusWriter status,
         ControlPlaneSteps controlPlane,
         CheckedRollout rollout,
-        SnapshotBeforeUpgrade snapshot) {
+        SnapshotBeforeUpgrade snapshot,
+        UpgradeOperations operations) {
     /** The errors that only interrupt an upgrade. After such an error, the upgrade resumes where it stopped. */
     private static final Set<ErrorKind> INTERRUPTIONS =
             Set.of(ErrorKind.CANCELLED, ErrorKind.CONFLICT, ErrorKind.LOCKED, ErrorKind.IO);
@@ -74,13 +77,20 @@ public record UpgradeSteps(
         return ClusterStep.of("take snapshot", Duration.ofSeconds(10), snapshot::take);
     }
 
-    ClusterStep begin(UpgradeState state, List<String> warnings) {
+    ClusterStep begin(PendingUpgrade upgrade) {
         return ClusterStep.of("begin upgrade", WRITE, context -> {
-            TenantControlPlane spec = context.spec();
+            UpgradeState planned = upgrade.state();
+            boolean isReconcile = context.plan().plan().kind() == PlanKind.RECONCILE;
+            if (upgrade.isNew()
+                    && isReconcile
+                    && operations.blocker(context.plannedSpec()).isPresent()) {
+                throw context.changedMeanwhile(); // The TenantOperation has arrived since planning.
+            }
+            int revision = planned.formerRevision().orElse(context.record().renderRevision());
             journal.writeNow(); // If a later edit is rejected, the upgrade continues with the spec that the status has.
-            resource.edit(context.lease(), state::on);
-            warnings.forEach(warning -> status.warn(context.lease(), "UpgradeWarning", warning));
-            return "from " + spec.kubernetesVersion() + " through " + state.remaining();
+            resource.edit(context.lease(), (upgrade.isNew() ? planned.withFormerRevision(revision) : planned)::on);
+            upgrade.findings().warnings().forEach(warning -> status.warn(context.lease(), "UpgradeWarning", warning));
+            return "from " + planned.reached() + " through " + planned.remaining();
         });
     }
 
@@ -93,6 +103,10 @@ public record UpgradeSteps(
         return ClusterStep.changingSpec(idOf(version), Duration.ofMinutes(2), context -> {
                     storeVersion(context, version, state -> state.next().equals(version) && !state.isRollingBack());
                     controlPlane.certificates().issue(context, context.record());
+                    // The new replicas need etcd's Service. Its StatefulSet must wait for them.
+                    context.applyAll(context.desired().datastore().stream()
+                            .filter(object -> !object.kind().equals(Kind.STATEFUL_SET))
+                            .toList());
                     controlPlane.prepare(context);
                     try {
                         String checked = rollout.run(context);
@@ -138,7 +152,7 @@ public record UpgradeSteps(
      */
     ClusterStep revert(UpgradeState planned) {
         return ClusterStep.changingSpec("revert to " + planned.reached(), Duration.ofMillis(500), context -> {
-            context.editRecord(TenantRecord::asServed);
+            context.editRecord(tenant -> withFormerRevision(tenant, planned).asServed());
             journal.writeNow();
             storeVersion(context, planned.reached(), UpgradeState::isRollingBack);
             if (!context.plan().has(StepIds.ROLL_CONTROL_PLANE)) {
@@ -148,6 +162,17 @@ public record UpgradeSteps(
             controlPlane.certificates().issue(context, context.nextRollout());
             return context.applyAll(context.desired(context.nextRollout()).controlPlane());
         });
+    }
+
+    /**
+     * With its former render revision, the tenant keeps the old replicas that still run. Rotated keys need revision 3.
+     */
+    private TenantRecord withFormerRevision(TenantRecord tenant, UpgradeState state) {
+        boolean isRotated = controlPlane.apiServers().cache().secrets().isRotated();
+        int former = Math.max(
+                state.formerRevision().orElse(tenant.renderRevision()),
+                isRotated ? Blueprint.FIRST_VERSIONS_REVISION + 1 : 0);
+        return tenant.withRenderRevision(RenderRevisionUpgrade.least(tenant.withRenderRevision(former)));
     }
 
     /** Ends the upgrade, and fails, because the tenant has not got the version that the user asked for. */

@@ -23,6 +23,7 @@ import io.hcp.testbed.fake.UnderWorld;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -269,7 +270,8 @@ class PodsOlderCopiesTest extends EncryptedPods {
                         true,
                         Optional.of("a replica failed"),
                         false,
-                        List.of())::on);
+                        List.of(),
+                        OptionalInt.empty())::on);
 
         reconcile();
 

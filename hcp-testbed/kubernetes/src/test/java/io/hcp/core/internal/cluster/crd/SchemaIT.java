@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.SnapshotKey;
 import io.hcp.core.fixture.Seeds;
 import io.hcp.core.fixture.Seeds.Seeded;
 import io.hcp.core.fixture.SpecGenerator;
@@ -154,6 +155,18 @@ class SchemaIT {
                     return tree;
                 },
                 message);
+    }
+
+    @Test
+    void version_withTheOptIn_mayRiseBySeveralMinors() {
+        changed(
+                tenant -> tenant.withLifecycle(l -> l.allowMultiMinorUpgrade(true)
+                        .snapshotRecipient(SnapshotKey.generate().recipient())),
+                tree -> {
+                    map(map(tree, "spec"), "kubernetes").put("version", "1.38.0");
+                    return tree;
+                },
+                "");
     }
 
     /** The API server reads the last served version from the record in the status. */

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,7 +159,8 @@ class PodsRollBackTest extends EncryptedPods {
                         true,
                         Optional.empty(),
                         false,
-                        List.of())::on);
+                        List.of(),
+                        OptionalInt.empty())::on);
 
         rollBack(snapshot);
         reconcile();

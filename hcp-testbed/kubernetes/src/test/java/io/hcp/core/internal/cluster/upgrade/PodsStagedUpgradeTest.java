@@ -54,7 +54,9 @@ class PodsStagedUpgradeTest extends UpgradedPods {
                         "roll datastore (1.37.2)")
                 .filteredOn(id -> id.startsWith("roll "))
                 .hasSize(1);
-        assertThat(work.plan().toString()).contains("rolls datastore, control plane").containsOnlyOnce("cannot be rolled back");
+        assertThat(work.plan().toString())
+                .contains("rolls datastore, control plane")
+                .containsOnlyOnce("cannot be rolled back");
         assertThat(SnapshotFile.of(snapshots.list("acme").get(0), key.identity())
                         .verify()
                         .kubernetesVersion())

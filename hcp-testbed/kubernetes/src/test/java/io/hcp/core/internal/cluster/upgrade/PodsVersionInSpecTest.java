@@ -9,8 +9,10 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.Upgrade;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.certificates.PodsForeignSecretsTest;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.testbed.cluster.EncryptedPods;
@@ -85,9 +87,9 @@ class PodsVersionInSpecTest extends EncryptedPods {
 
         world.breakPods(pod -> false);
         assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).contains("kubectl annotate tcp acme hcp.io/upgrade-");
-world.destroy("PodDisruptionBudget acme");
-PodsForeignSecretsTest.maintainOnce(world);
-assertThat(world.objects()).containsKey("PodDisruptionBudget acme");
+        world.destroy("PodDisruptionBudget acme");
+        PodsForeignSecretsTest.maintainOnce(world);
+        assertThat(world.objects()).containsKey("PodDisruptionBudget acme");
         assertThat(podUids()).isEqualTo(pods);
 
         edit(OWN, tenant -> tenant.withAnnotation(UpgradeState.ANNOTATION, null));
@@ -157,11 +159,11 @@ assertThat(world.objects()).containsKey("PodDisruptionBudget acme");
         interrupt(hcp -> hcp.upgrades().start("acme", Upgrade.to("1.37.2")).await(LIMIT));
 
         edit(OWN, tenant -> tenant.with(Map.of("Misspelt", true), "spec", "kubernetes", "featureGates"));
-assertThatThrownBy(() -> PodsForeignSecretsTest.maintainOnce(world)).hasMessageContaining("was rolled back");
+        assertThatThrownBy(() -> PodsForeignSecretsTest.maintainOnce(world)).hasMessageContaining("was rolled back");
         assertThat(images()).isEqualTo(OLD_IMAGES);
 
         edit(OWN, tenant -> tenant.with(null, "spec", "kubernetes", "featureGates"));
-assertThatThrownBy(this::reconcile).hasMessageContaining("release 1.37.2 has failed");
+        assertThatThrownBy(this::reconcile).hasMessageContaining("release 1.37.2 has failed");
         assertThat(images()).isEqualTo(OLD_IMAGES);
     }
 
@@ -245,5 +247,71 @@ assertThatThrownBy(this::reconcile).hasMessageContaining("release 1.37.2 has fai
 
         assertThat(images()).isEqualTo(OLD_IMAGES);
         assertIsWhole();
+    }
+
+    @Test
+    void reconcile_annotationLostWhileABadReleaseIsChecked_stillRollsItBack() {
+        create(OLD);
+        breakRelease();
+        interrupt(hcp -> hcp.apply(NEW).awaitReady(LIMIT));
+
+        edit(OWN, tenant -> tenant.withAnnotation(UpgradeState.ANNOTATION, null));
+
+        assertThatThrownBy(this::reconcile).hasMessageContaining("was rolled back");
+        assertThat(images()).isEqualTo(OLD_IMAGES);
+    }
+
+    /** The CRD accepts that until the status reports the new version as started. */
+    @Test
+    void reconcile_versionSetBackWhileAReleaseIsChecked_rollsItBack() {
+        create(OLD);
+        interrupt(hcp -> hcp.apply(NEW).awaitReady(LIMIT));
+
+        setVersion("1.36.3");
+        reconcile();
+
+        assertThat(images()).isEqualTo(OLD_IMAGES);
+        assertIsWhole();
+    }
+
+    @Test
+    void reconcile_nextMinorSetWhileAPatchReleaseIsChecked_checksTheKubelets() {
+        create(OLD);
+        RotatedPods.addNode(world, "old", "v1.33.13", true);
+        FakeUnderCluster victim = world.open();
+        victim.later(Duration.ofSeconds(15), () -> victim.crashAt(victim.writes() + 1, true));
+        assertThatThrownBy(() -> InMemoryPods.on(victim)
+                .apply(OLD.withKubernetesVersion("1.36.4"))
+                .awaitReady(LIMIT));
+        world.time().advance(UnderWorld.LEASE_LASTS);
+
+        setVersion("1.37.2");
+
+        assertThatThrownBy(this::reconcile).hasMessageContaining("kubelets are too old");
+    }
+
+    @Test
+    void apply_badReleaseOnOlderTemplatesFromKubectl_keepsThePodsAndCanGoBack() {
+        bringBack(described(OLD));
+        reconcile();
+        edit(
+                OWN,
+                tenant -> tenant.withAnnotation(
+                        TenantResource.RECORD_ANNOTATION,
+                        tenant.annotation(TenantResource.RECORD_ANNOTATION)
+                                .orElseThrow()
+                                .replace(": " + Blueprint.RENDER_REVISION, ": 6")));
+        reconcile();
+        List<String> pods = podUids();
+        breakRelease();
+
+        assertThatThrownBy(() -> apply(NEW)).hasMessageContaining("was rolled back");
+        apply(OLD);
+        assertThat(podUids()).isEqualTo(pods);
+
+        world.breakPods(pod -> false);
+        apply(NEW);
+        assertThat(new TenantResource(object(OWN)).record().renderRevision()).isEqualTo(Blueprint.RENDER_REVISION);
+        with(hcp -> assertThat(hcp.plan("acme").steps()).isEmpty());
     }
 }
