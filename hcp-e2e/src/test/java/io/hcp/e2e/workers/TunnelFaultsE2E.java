@@ -165,7 +165,10 @@ class TunnelFaultsE2E {
                 servers.metric("pending_backend_dials"));
         tell(figure);
         Figure.publish(reporter, figure);
-        assertThat(servers.metric("pending_backend_dials")).allMatch(pending -> pending < 5);
+        // Dials come in bursts, so one sample can be high. Leaked dials would stay.
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() ->
+                        assertThat(servers.metric("pending_backend_dials")).allMatch(pending -> pending < 5));
         assertThat(after).isLessThan(before + Bounds.count("tunnel-faults.max-added-mib"));
     }
 
