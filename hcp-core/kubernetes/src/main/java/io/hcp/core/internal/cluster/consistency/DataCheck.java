@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.consistency;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Component;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.blueprint.EncryptionState;
@@ -12,6 +13,7 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.plan.Drift;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
 import io.hcp.core.internal.cluster.state.CachedValue;
@@ -104,14 +106,13 @@ public record DataCheck(
     public void beforeWrite(StepContext context, ClusterObject object) {
         boolean isReplicas = object.id()
                 .equals(Kind.DEPLOYMENT + " " + cache.secrets().names().controlPlane());
-        if (context.plan().plan().kind() == PlanKind.DELETE
-                || !(isReplicas || object.kind().equals(Kind.STATEFUL_SET))) {
-            return;
-        }
         Optional<ClusterObject> live = cache.get(object.id());
-        if (checkable().isEmpty()
-                || live.filter(found -> !Drift.isRoll(Drift.between(object.tree(), found.tree())))
-                        .isPresent()) {
+        boolean startsPods = (isReplicas || object.kind().equals(Kind.STATEFUL_SET))
+                && live.filter(found -> !Drift.isRoll(Drift.between(object.tree(), found.tree())))
+                        .isEmpty();
+        if (context.plan().plan().kind() == PlanKind.DELETE
+                || !(startsPods || changesTrust(object, live))
+                || checkable().isEmpty()) {
             return;
         }
         if (isReplicas && live.isEmpty()) {
@@ -125,6 +126,15 @@ public record DataCheck(
         if (!context.record().equals(rendered)) {
             throw context.changedMeanwhile();
         }
+    }
+
+    /** Running API servers reload their client CAs, so an older bundle would undo a revocation without any rollout. */
+    private boolean changesTrust(ClusterObject object, Optional<ClusterObject> live) {
+        String bundle = ContainerFiles.key("pki/ca-bundle.crt");
+        return object.name().equals(cache.secrets().names().files(Component.KUBE_APISERVER))
+                && live.flatMap(found -> found.text("data", bundle))
+                        .filter(trusted -> !object.text("data", bundle).equals(Optional.of(trusted)))
+                        .isPresent();
     }
 
     /** Brings all copies of the record up to date. Connects to the datastore only if its copy may be outdated. */

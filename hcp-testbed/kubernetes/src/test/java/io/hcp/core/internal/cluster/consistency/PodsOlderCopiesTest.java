@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.KubernetesVersion;
@@ -24,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -277,5 +279,20 @@ class PodsOlderCopiesTest extends EncryptedPods {
 
         assertThat(images()).contains("kube-apiserver:v1.36.3");
         assertIsWhole();
+    }
+
+    @Test
+    void reconcile_onlyTheDataKnowsOfARevocation_doesNotTrustTheOldCaAgain() {
+        List<ClusterObject> copies = backUp().stream()
+                .filter(object -> Set.of(OWN, "Secret acme-ca").contains(object.id()))
+                .toList();
+        rotate(Rotation.revoking());
+        replace(copies);
+        editStatus(tenant -> tenant.with(null, "status"));
+        world.destroy("Secret acme.generations");
+
+        assertThatThrownBy(this::reconcile).isInstanceOf(HcpException.class);
+
+        assertThat(trusted()).containsExactly("CN=kubernetes-2");
     }
 }
