@@ -88,6 +88,10 @@ class PodsRepairE2E {
         for (String object : objects) {
             if (AUTHORITIES.contains(object)) {
                 blocks(object);
+            } else if (object.startsWith("secret/acme.startup-")) {
+                assertRefusesEdits(object);
+                run("delete", object, "--wait=true");
+                isRepaired(object + " deleted", object);
             } else {
                 edit(object);
                 isRepaired(object + " edited", object);
@@ -107,7 +111,7 @@ class PodsRepairE2E {
         Figure.publish(
                 reporter,
                 "%d objects were repaired after an edit, and %d after their deletion; %d Secrets with keys refuse edits, and block the tenant with a remedy when they are deleted"
-                        .formatted(repaired, repaired - 1, AUTHORITIES.size()));
+                        .formatted(repaired - 1, repaired - 1, AUTHORITIES.size()));
     }
 
     private List<String> owned() {
@@ -153,11 +157,15 @@ class PodsRepairE2E {
         return run("get", "tcp", NAME, "--output=jsonpath={.status.phase}");
     }
 
-    private void blocks(String object) {
+    private void assertRefusesEdits(String object) {
         CommandLine.Result edited =
                 runUnchecked("patch", object, "--type=merge", "--patch={\"data\": {\"tls.key\": \"c3BvaWx0\"}}");
         assertThat(edited.exitCode()).isNotZero();
         assertThat(edited.output()).contains("field is immutable");
+    }
+
+    private void blocks(String object) {
+        assertRefusesEdits(object);
         String name = object.substring(object.indexOf('/') + 1);
         GenericKubernetesResource backup = client.genericKubernetesResources("v1", "Secret")
                 .inNamespace(NAMESPACE)
