@@ -5,6 +5,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.state.ObservedChanges;
 import io.hcp.testbed.fake.UnderWorld;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,9 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Backups of the tenant's custom resource and Secrets, from each earlier step of a history. */
+/** Backups of the tenant's custom resource and Secrets, from each earlier state of its spec and its keys. */
 final class Backups {
+
     private final UnderWorld world;
     private final Administrator administrator;
     private final Model model;
@@ -24,10 +26,12 @@ final class Backups {
     private final Map<String, ClusterObject> latest = new TreeMap<>();
 
     private int deletions;
+    private List<Object> lastState = List.of();
 
     private enum Scope {
         TENANT,
         ONE_SECRET,
+        ROTATED_KEYS,
         ALL_SECRETS,
         EVERYTHING
     }
@@ -46,7 +50,19 @@ final class Backups {
         }
     }
 
-    void take() {
+    void takeIfChanged() {
+        Map<String, ClusterObject> objects = world.objects();
+        List<Object> state = Stream.of(Model.TENANT, "Secret acme-ca", "Secret acme.generations")
+                .flatMap(id -> Stream.ofNullable(objects.get(id)))
+                .<Object>map(ObservedChanges::version)
+                .toList();
+        if (!state.equals(lastState)) {
+            lastState = state;
+            take();
+        }
+    }
+
+    private void take() {
         followDeletions();
         if (model.hasAuthorities()
                 && model.tenant().filter(tenant -> !tenant.isDeleting()).isPresent()
@@ -78,6 +94,7 @@ final class Backups {
 
     /** Replaces objects with their copies from an earlier moment. */
     String restoreOlder(Random choice) {
+        followDeletions();
         if (moments.isEmpty()
                 || !model.hasAuthorities()
                 || model.tenant().filter(ClusterObject::isDeleting).isPresent()) {
@@ -91,12 +108,19 @@ final class Backups {
         List<ClusterObject> copies = switch (scope) {
             case TENANT -> List.of(all.get(all.size() - 1));
             case ONE_SECRET -> History.any(secrets, choice).stream().toList();
+            case ROTATED_KEYS ->
+                secrets.stream()
+                        .filter(secret -> secret.name().equals("acme.generations"))
+                        .toList();
             case ALL_SECRETS -> secrets;
             case EVERYTHING -> all;
         };
+        if (copies.isEmpty()) {
+            return Actions.NOTHING;
+        }
         copies.forEach(copy -> replace(copy, withStatus));
         model.olderCopyRestored();
-        return "%s from step %d%s"
+        return "%s from backup %d%s"
                 .formatted(copies.size() == 1 ? copies.get(0).id() : scope, moment, withStatus ? " with status" : "");
     }
 

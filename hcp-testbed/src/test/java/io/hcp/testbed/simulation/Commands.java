@@ -94,6 +94,12 @@ final class Commands {
         return change;
     }
 
+    String encrypt() {
+        platform.encrypt();
+        administrator.apply(platform.tenant());
+        return "";
+    }
+
     String applyForeignSecret() {
         administrator.apply(platform.tenant().withNetworkProfile(n -> n.addNamedCertificate("globe-ca")));
         return "";

@@ -22,6 +22,12 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
     /** Without this step, most restores would have no snapshot. */
     private static final Step FIRST_SNAPSHOT = new Step(Action.KUBECTL_SNAPSHOT, 0, 8_000);
 
+    /** Without this step, most rotations would have no encryption key to replace. */
+    private static final Step FIRST_ENCRYPTION = new Step(Action.ENCRYPT, 0, 20_000);
+
+    /** Long enough for a rotation to finish. */
+    private static final int AFTER_ROTATION = 180_000;
+
     enum Store {
         ONE_MEMBER,
         THREE_MEMBERS,
@@ -84,6 +90,7 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         KUBECTL_FOREIGN_SECRET,
         REPLACE_SIGNER,
         ADOPTION,
+        ENCRYPT,
         /** Takes a snapshot. A history with this action keeps all its snapshots in a bucket. */
         BUCKET
     }
@@ -111,12 +118,22 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                 seed,
                 oneOf(List.of(Store.values()), random),
                 oneOf(List.of(DeletionPolicy.values()), random),
-                Stream.concat(
+                Stream.of(
+                                Stream.of(FIRST_ENCRYPTION)
+                                        .filter(any -> actions.contains(Action.ROTATE) && seed % 3 != 0),
                                 Stream.of(FIRST_SNAPSHOT).filter(any -> restores),
-                                Stream.generate(() -> new Step(
-                                        oneOf(actions, random), random.nextInt(10_000), oneOf(PAUSES, random))))
+                                Stream.generate(() -> step(oneOf(actions, random), random)))
+                        .flatMap(steps -> steps)
                         .limit(STEPS)
                         .toList());
+    }
+
+    private static Step step(Action action, Random random) {
+        int variant = random.nextInt(10_000);
+        return new Step(
+                action,
+                variant,
+                action == Action.ROTATE && random.nextBoolean() ? AFTER_ROTATION : oneOf(PAUSES, random));
     }
 
     boolean has(Action action) {

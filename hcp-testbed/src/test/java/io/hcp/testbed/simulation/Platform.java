@@ -124,6 +124,12 @@ final class Platform {
         return change.equals("version") ? "version " + tenant.kubernetesVersion() : change;
     }
 
+    void encrypt() {
+        if (tenant.kubernetes().encryptionAtRest().isEmpty()) {
+            tenant = tenant.withKubernetes(k -> k.encryptionAtRest(e -> {}));
+        }
+    }
+
     /** Chooses the version for a requested upgrade. Git gets it too, but is applied only later. */
     Upgrade upgrade(Random choice) {
         tenant = raised(History.oneOf(VERSIONS, choice));

@@ -105,7 +105,7 @@ public final class Simulation {
         }
         model.requireWrites();
         for (History.Step step : history.steps()) {
-            actions.commands().backups().take();
+            actions.commands().backups().takeIfChanged();
             int process = step.variant() % PROCESSES;
             String details = actions.run(
                     step.action(), new Random(new SplittableRandom(step.variant()).nextLong()), processes.get(process));
@@ -113,7 +113,7 @@ public final class Simulation {
                 tell(step.action().toString(), details);
             }
             model.check();
-            pass(Duration.ofMillis(step.millis()), model);
+            pass(Duration.ofMillis(step.millis()), model, actions.commands().backups()::takeIfChanged);
         }
         pass(BETWEEN_REMEDIES, model);
         processes.forEach(SimulatedProcess::heal);
@@ -161,8 +161,13 @@ public final class Simulation {
     }
 
     private void pass(Duration duration, Model model) {
+        pass(duration, model, () -> {});
+    }
+
+    private void pass(Duration duration, Model model, Runnable afterEachTurn) {
         scheduler.run(duration, () -> {
             model.check();
+            afterEachTurn.run();
             processes.replaceAll(process -> process.isDead() ? start() : process);
             return false;
         });

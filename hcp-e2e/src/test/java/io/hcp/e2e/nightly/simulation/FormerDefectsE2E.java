@@ -64,9 +64,9 @@ class FormerDefectsE2E {
                         "Optional.empty()"),
                 new Defect(
                         "an older custom resource replaces the keys",
-                        "state/TenantResourceClient.java",
-                        ".map(copies()::correct)",
-                        ""),
+                        "state/KnownDataRecord.java",
+                        "List.of(inSecret, inStatus, inDatastore)",
+                        "List.of()"),
                 new Defect(
                         "older rotated keys are believed",
                         "state/DataRecords.java",
