@@ -47,7 +47,23 @@ public record KeyProgress(int rotation, int step) {
 
     /** Returns whether keys have changed since {@code other}. A request alone changes none. */
     public boolean isAfter(KeyProgress other) {
-        return step > 0 && other.isBefore(this);
+        return step > 0 && other.isBefore(this) && !contradicts(other);
+    }
+
+    /** Returns whether keys with this progress would undo something that {@code needed} has done. */
+    public boolean lacksChangesOf(KeyProgress needed) {
+        return isBefore(needed) || contradicts(needed);
+    }
+
+    /**
+     * A rotation cannot be rolled back once it withdraws the old keys. So such a rollback was made on an older copy,
+     * although its step is higher.
+     */
+    private boolean contradicts(KeyProgress other) {
+        return rotation == other.rotation
+                && isRolledBack()
+                && !other.isRolledBack()
+                && other.step >= STEPS.indexOf(RotationStage.WITHDRAWING);
     }
 
     public boolean isBefore(KeyProgress other) {

@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.CachedValue;
+import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.gateway.Lease;
@@ -123,6 +124,7 @@ public record ClusterRotation(
             throw damage;
         });
         OpenAdoption.requireNone(resource, secrets);
+        DataRecords.requireKeys(reader.resource().dataRecord(), secrets);
         TenantRecord tenant = resource.record();
         if (tenant.deleting() || !tenant.bootstrapped() || !secrets.hasAuthorities()) {
             throw new HcpException(

@@ -220,7 +220,7 @@ public record RestorePlanner(
         // Without a record, it is known only that the last rotation has begun.
         KeyProgress needed = record.map(known -> DataRecords.neededKeys(known, secrets))
                 .orElse(new KeyProgress(secrets.lastRotation(), secrets.isRotated() ? 1 : 0));
-        if (inSnapshot.isBefore(needed)) {
+        if (inSnapshot.lacksChangesOf(needed)) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "Secret %s is missing, and snapshot %s was taken before rotation %d changed the keys"

@@ -122,7 +122,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
         KeyProgress needed = record.map(known -> neededKeys(known, secrets)).orElse(KeyProgress.NONE);
         boolean isDamaged =
                 present.equals(KeyProgress.NONE) && !secrets.generations().isEmpty();
-        if (!isDamaged && (present.isBefore(needed) || present.rotation() < secrets.lastRotation())) {
+        if (!isDamaged && (present.lacksChangesOf(needed) || present.rotation() < secrets.lastRotation())) {
             TenantNames names = secrets.names();
             throw new HcpException(
                     ErrorKind.PKI_DAMAGED,
