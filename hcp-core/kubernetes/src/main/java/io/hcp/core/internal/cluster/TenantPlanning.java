@@ -89,7 +89,7 @@ record TenantPlanning(
     Optional<ClusterPlan> toLastAccepted() {
         StoredTenant stored = reader.read();
         return stored.resource()
-                .filter(tenant -> !stored.hasMoreMembers(tenant.spec()))
+                .filter(tenant -> !stored.hasMoreMembers(tenant.spec()) && !dropsEncryption(tenant))
                 .filter(tenant -> OpenAdoption.of(stored).stream()
                         .allMatch(open -> open.stage() == AdoptionStage.ADOPTED
                                 && open.lacksKeys().isEmpty()))
@@ -99,6 +99,18 @@ record TenantPlanning(
                 .filter(planned -> planned.plan().steps().stream()
                         .anyMatch(step -> !step.id().equals(StepIds.AWAIT_ROLLOUT)
                                 && !step.id().equals(StepTitles.AWAIT_READY)));
+    }
+
+    /**
+     * Returns whether the last accepted spec would turn off encryption that the rejected spec still asks for. This
+     * happens if the status, which stores the last accepted spec, comes from a backup.
+     */
+    private boolean dropsEncryption(TenantResource lastAccepted) {
+        return lastAccepted.spec().kubernetes().encryptionAtRest().isEmpty()
+                && !lastAccepted.record().encryption().keys().isEmpty()
+                && resource.seen()
+                        .filter(written -> written.object("spec", "kubernetes").containsKey("encryptionAtRest"))
+                        .isPresent();
     }
 
     /** Returns the plan that rolls an upgrade back, if one of its replicas has failed during this plan. */
