@@ -74,7 +74,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                 ((observed().hasAuthorities()
                                         ? ""
                                         : "if the tenant was retained, restore Secret %2$s-ca from a backup, which has a copy. Otherwise ")
-                                + "restore the annotation from a backup of the object. Without one, set it to {\"renderRevision\":%1$d}; if there are"
+                                + "restore the annotation from a backup of the object, with hcp.io/assigned if it has that. Without a backup, set it to {\"renderRevision\":%1$d}; if there are"
                                 + " Secrets %2$s-encryption-*, list these keys, newest first, and the encrypted resources, as in"
                                 + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}")
                         .formatted(revision, name()));

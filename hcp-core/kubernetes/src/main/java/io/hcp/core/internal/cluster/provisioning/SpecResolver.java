@@ -58,7 +58,7 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                     Optional<UpgradeState> upgrade =
                             stored.resource().flatMap(tenant -> UpgradeState.inProgress(tenant.object()));
                     if (upgrade.filter(UpgradeState::isRollingBack).isEmpty()) {
-                        SpecValidator.checkChange(from.apply(before.servedSpec()), resolved);
+                        SpecValidator.checkChange(from.apply(withDefaults(before.servedSpec())), resolved);
                     }
                     upgrade.ifPresent(open -> SpecValidator.checkChange(
                             from.apply(before.spec().withKubernetesVersion(open.reached())), resolved));
@@ -75,6 +75,11 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
      */
     public TenantControlPlane forSnapshot(TenantControlPlane spec) {
         return EgressChoice.forSnapshot(userIds.forSnapshot(spec));
+    }
+
+    /** A stored spec lacks its defaults if the annotation with the assigned fields was lost. They are no change. */
+    private static TenantControlPlane withDefaults(TenantControlPlane stored) {
+        return ClusterDefaults.resolve(stored, Optional.of(stored));
     }
 
     private TenantControlPlane complete(
