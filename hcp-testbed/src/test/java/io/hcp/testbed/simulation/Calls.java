@@ -150,12 +150,16 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
         return switch (choice.nextInt(3)) {
             case 0 -> adopt(process);
             case 1 -> confirm(process);
-            default -> call(process, hcp -> hcp.adoptions().handBack(NAME)) + "hand back";
+            default -> handBack(process);
         };
     }
 
     String adopt(SimulatedProcess process) {
         return call(process, hcp -> hcp.adoptions().start(platform.ofKamaji())) + "adopt";
+    }
+
+    String handBack(SimulatedProcess process) {
+        return call(process, hcp -> hcp.adoptions().handBack(NAME)) + "hand back";
     }
 
     String confirm(SimulatedProcess process) {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Regression tests: shrunk histories that once exposed a defect. */
 @Tag("data-safety")
 class FoundDefectsTest {
-    private static String run(String history) {
+    static String run(String history) {
         Simulation.Result result = Simulation.run(History.parse(history));
         assertThat(result.violation()).as("%s", result).isEmpty();
         return result.toString();

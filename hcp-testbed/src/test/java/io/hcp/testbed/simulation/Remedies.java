@@ -112,6 +112,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                         return "restore a snapshot";
                     });
         }
+        if (problem.contains("call adoptions().handBack")) {
+            return Optional.of(actions.calls().handBack(process));
+        }
         if (problem.contains("waits to be resumed")) {
             return Optional.of(actions.calls().resumeRotation(process));
         }

@@ -1,0 +1,39 @@
+package io.hcp.testbed.simulation;
+
+import static io.hcp.testbed.simulation.FoundDefectsTest.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Regression tests: shrunk histories in which older copies, rotations, upgrades or adoptions exposed a defect. */
+@Tag("data-safety")
+class FoundCombinationsTest {
+    @Test
+    @Tag("remedy")
+    void rollBack_ofAnOlderCopyOfAFinishedRotation_doesNotTrustTheRevokedCa() {
+        assertThat(
+                        run(
+                                "274,SHARED,DELETE,ENCRYPT:0:20000,ROTATE:1872:180000,OLDER_COPY:9495:3000,CONTROL_ROTATION:9866:0"))
+                .contains("Secret acme.generations", "TakeBack", "remedy: restore Secrets");
+    }
+
+    @Test
+    void rejectedSpec_statusFromBeforeEncryption_keepsEncrypting() {
+        assertThat(run("130,PASSWORDS,SNAPSHOT,ENCRYPT:0:20000,OLDER_COPY:1009:300,KUBECTL_FOREIGN_SECRET:7226:60000"))
+                .contains("with status", "KUBECTL_FOREIGN_SECRET");
+    }
+
+    @Test
+    @Tag("remedy")
+    void lostState_restoredWithoutTheAssignedFields_isAccepted() {
+        assertThat(run("108,ONE_MEMBER,RETAIN,DELETE:697:3000,OLDER_COPY:1876:300"))
+                .contains("remedy: restore the annotation");
+    }
+
+    @Test
+    @Tag("remedy")
+    void openAdoption_keyDeleted_isHandedBackAndAdoptedAgain() {
+        assertThat(run("160,ADOPTED,DELETE,KUBECTL_DELETE_OBJECT:816:300")).contains("remedy: hand back");
+    }
+}
