@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import java.util.regex.Pattern;
 import io.hcp.core.internal.time.Time;
 import java.util.Locale;
 import java.util.Map;
@@ -8,6 +9,9 @@ import java.util.TreeMap;
 /** What happened in one history. {@code -Dhcp.trace} prints it. */
 public final class Trace {
     private static final boolean PRINTED = System.getProperty("hcp.trace") != null;
+
+    /** The name of the Secret with the startup files ends with a digest of keys, which no seed repeats. */
+    private static final Pattern KEY_DIGEST = Pattern.compile("(?<=\\.startup-)[0-9a-f]+");
 
     private final Time time;
     private final Map<String, Integer> counts = new TreeMap<>();
@@ -18,7 +22,7 @@ public final class Trace {
     }
 
     void request(String request) {
-        digest = digest * 31 + request.hashCode() + time.nanoTime();
+        digest = digest * 31 + KEY_DIGEST.matcher(request).replaceAll("").hashCode() + time.nanoTime();
         note("  " + request);
     }
 
