@@ -201,7 +201,7 @@ public final class PodsCrashTrials {
         SortedMap<String, String> all = new TreeMap<>();
         world.objects().forEach((id, object) -> {
             if (!id.startsWith("Pod ") && !id.startsWith("Service acme")) {
-                all.put(withoutKeyDigest(id), withoutKeyDigest(text(object)));
+                all.put(id, text(object));
             }
         });
         all.put(
@@ -210,11 +210,6 @@ public final class PodsCrashTrials {
                         + world.etcd().entries(KeyRange.all()));
         world.written().keySet().forEach(name -> all.put("tenant " + name, ""));
         return all;
-    }
-
-    /** The name of the Secret with the startup files contains a digest of random keys. */
-    private static String withoutKeyDigest(String text) {
-        return text.replaceAll("\\.startup-[0-9a-z]+", ".startup-DIGEST");
     }
 
     private static String text(ClusterObject object) {
