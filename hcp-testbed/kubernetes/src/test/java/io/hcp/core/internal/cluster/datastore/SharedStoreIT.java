@@ -9,8 +9,7 @@ import io.fabric8.kubernetes.api.model.KeyToPath;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Secret;
-import io.fabric8.kubernetes.api.model.SecretVolumeSource;
-import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.SecretProjection;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.hcp.api.error.ErrorKind;
@@ -40,6 +39,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -186,15 +186,20 @@ class SharedStoreIT {
     @Test
     @Order(2)
     void apiServer_runAsItsPodWould_keepsItsObjectsInItsPart(@TempDir Path directory) throws Exception {
-        Secret files = client.secrets()
-                .inNamespace(NAMESPACE)
-                .withName("acme-apiserver")
-                .get();
-        for (SecretVolumeSource volume : pod("acme").getVolumes().stream()
-                .map(Volume::getSecret)
-                .filter(secret -> secret != null && secret.getSecretName().equals("acme-apiserver"))
+        for (SecretProjection source : pod("acme").getVolumes().stream()
+                .flatMap(volume -> Stream.ofNullable(volume.getProjected()))
+                .map(volume -> volume.getSources().stream()
+                        .flatMap(one -> Stream.ofNullable(one.getSecret()))
+                        .toList())
+                .filter(sources ->
+                        sources.stream().anyMatch(one -> one.getName().equals("acme-apiserver")))
+                .flatMap(List::stream)
                 .toList()) {
-            for (KeyToPath item : volume.getItems()) {
+            Secret files = client.secrets()
+                    .inNamespace(NAMESPACE)
+                    .withName(source.getName())
+                    .get();
+            for (KeyToPath item : source.getItems()) {
                 Path file = directory.resolve(item.getPath());
                 Files.createDirectories(file.resolveSibling(""));
                 Files.writeString(file, file(files, item.getKey()));
