@@ -19,25 +19,31 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Opens the data directory and snapshots of the first released version, with real binaries. */
-class StoredLocalIT {
-    private static final String FORMAT = "format-1";
+/** Opens the data directory and snapshots of a released version, with real binaries. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class StoredLocalTenants {
+    private final String format;
 
     @RegisterExtension
-    static final LocalTestbed TESTBED = new LocalTestbed();
+    final LocalTestbed testbed = new LocalTestbed();
+
+    StoredLocalTenants(String format) {
+        this.format = format;
+    }
 
     @BeforeAll
-    static void unpack() throws IOException {
-        StoredFiles.unpack(FORMAT, "local.zip", TESTBED.directory());
+    void unpack() throws IOException {
+        StoredFiles.unpack(format, "local.zip", testbed.directory());
         try (HostedControlPlanes hcp = open()) {
             assertThat(hcp.list().stream().map(tenant -> tenant.spec().name())).containsExactly("own", "shares");
         }
     }
 
-    private static HostedControlPlanes open() {
-        return TESTBED.open(options -> options.etcd(new GrpcEtcdConnector()));
+    private HostedControlPlanes open() {
+        return testbed.open(options -> options.etcd(new GrpcEtcdConnector()));
     }
 
     private static void assertObjects(ControlPlane tenant, String word) {
@@ -55,14 +61,14 @@ class StoredLocalIT {
 
     @Test
     void reconcile_stoppedTenant_servesWhatItHadStored() {
-        String authority = TESTBED.fingerprint("own");
+        String authority = testbed.fingerprint("own");
         try (HostedControlPlanes hcp = open()) {
             TenantControlPlane spec = hcp.get("own").orElseThrow().spec();
 
             hcp.reconcile("own").await(LIMIT);
 
             assertObjects(hcp.get("own").orElseThrow(), "own");
-            assertThat(TESTBED.fingerprint("own")).isEqualTo(authority);
+            assertThat(testbed.fingerprint("own")).isEqualTo(authority);
             assertThat(hcp.plan(spec).steps()).isEmpty();
             assertThat(hcp.get("own").orElseThrow().spec()).isEqualTo(spec);
             hcp.delete("own").await(SOON);
@@ -72,7 +78,7 @@ class StoredLocalIT {
     @Test
     void apply_retainedTenant_isAsItWas() throws IOException {
         String name;
-        try (var retained = Files.list(TESTBED.directory().resolve("retained"))) {
+        try (var retained = Files.list(testbed.directory().resolve("retained"))) {
             name = retained.map(path -> path.getFileName().toString())
                     .findFirst()
                     .orElseThrow();
@@ -94,13 +100,13 @@ class StoredLocalIT {
     /** The shared etcd is first restored from its own snapshot, at another address. */
     @Test
     void reconcile_tenantOnARestoredSharedEtcd_servesWhatItHadStored() throws IOException {
-        Path file = StoredFiles.copy(FORMAT, "shared-etcd.age", TESTBED.directory());
-        try (RealStore store = new RealStore(TESTBED.directory());
+        Path file = StoredFiles.copy(format, "shared-etcd.age", testbed.directory());
+        try (RealStore store = new RealStore(testbed.directory());
                 HostedControlPlanes hcp = open()) {
             store.lose();
             store.restore(
-                    DataStoreFile.of(file, StoredFiles.identity(FORMAT)),
-                    TESTBED.directory().resolve("restored"));
+                    DataStoreFile.of(file, StoredFiles.identity(format)),
+                    testbed.directory().resolve("restored"));
             hcp.apply(store.describe());
 
             hcp.reconcile("shares").await(LIMIT);
@@ -112,9 +118,9 @@ class StoredLocalIT {
 
     @Test
     void restore_snapshotOfALocalTenant_createsACopy() throws IOException {
-        Path file = StoredFiles.copy(FORMAT, "local-tenant.age", TESTBED.directory());
+        Path file = StoredFiles.copy(format, "local-tenant.age", testbed.directory());
         try (HostedControlPlanes hcp = open()) {
-            ControlPlane copy = hcp.restore("copy", SnapshotFile.of(file, StoredFiles.identity(FORMAT)))
+            ControlPlane copy = hcp.restore("copy", SnapshotFile.of(file, StoredFiles.identity(format)))
                     .awaitReady(LIMIT);
 
             assertObjects(copy, "own");
