@@ -36,4 +36,13 @@ class FoundCombinationsTest {
     void openAdoption_keyDeleted_isHandedBackAndAdoptedAgain() {
         assertThat(run("160,ADOPTED,DELETE,KUBECTL_DELETE_OBJECT:816:300")).contains("remedy: hand back");
     }
+
+    @Test
+    @Tag("remedy")
+    void upgradeInTheSpec_itsFailedRequestIsDeleted_starts() {
+        assertThat(
+                        run(
+                                "1008,POSTGRESQL,RETAIN,KUBECTL_SNAPSHOT:0:8000,RESTART_CONTAINER:8764:8000,KUBECTL_APPLY:6783:3000,RECONCILE:8871:0,CHANGE_FEATURE:9507:0,KUBECTL_RESTORE:8904:300,KUBECTL_RESTORE:5649:3000,UPGRADE:9864:3000,FAULT:8299:3000"))
+                .contains("UPGRADE TenantOperation", "remedy: delete the failed request");
+    }
 }

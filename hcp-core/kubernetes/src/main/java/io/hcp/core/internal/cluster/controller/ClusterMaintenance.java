@@ -31,10 +31,12 @@ import io.hcp.core.internal.sharing.SharedStores;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -83,6 +85,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
     private final SharedStores stores;
     private final Time time;
     private final RandomGenerator random;
+    private final List<MaintenanceMembership> memberships = new CopyOnWriteArrayList<>();
 
     /**
      * Creates the controller backend for a namespace.
@@ -125,6 +128,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
     public Membership join(TenantListener listener) {
         MaintenanceMembership joined = new MaintenanceMembership(listener);
         joined.begin();
+        memberships.add(joined);
         return joined;
     }
 
@@ -134,7 +138,8 @@ public final class ClusterMaintenance implements MaintainedBackend {
                 cluster,
                 time,
                 tenant -> tenants.apply(tenant).rotation(),
-                tenant -> tenants.apply(tenant).upgrade());
+                tenant -> tenants.apply(tenant).upgrade(),
+                tenant -> memberships.forEach(membership -> membership.reconcile(tenant)));
         return new Requests(cluster, time, requestHandler, changes, new ProvidedSecrets(cluster, time), workers).begin()
                 ::close;
     }
@@ -265,6 +270,12 @@ public final class ClusterMaintenance implements MaintainedBackend {
                     unready.seen(tenant, new StatefulSetView(object), state != null && state.memberUnready());
                 }
             });
+        }
+
+        void reconcile(String tenant) {
+            if (resourceStates.containsKey(tenant)) {
+                listener.seen(tenant, true);
+            }
         }
 
         private void unsettle(String tenant) {
@@ -444,6 +455,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
         @Override
         public void close() {
             left = true;
+            memberships.remove(this);
             unready.clear();
             Optional.ofNullable(following).ifPresent(Following::close);
             Optional.ofNullable(presence).ifPresent(Presence::close);

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,12 +41,14 @@ import java.util.stream.Stream;
  *
  * @param rotations looks up the rotation API by tenant name
  * @param upgrades looks up the upgrade API by tenant name
+ * @param reconcile requests a reconcile of the tenant with this name
  */
 public record ChangeRequests(
         UnderCluster cluster,
         Time time,
         Function<String, TenantRotation> rotations,
-        Function<String, TenantUpgrade> upgrades) {
+        Function<String, TenantUpgrade> upgrades,
+        Consumer<String> reconcile) {
     private static final String ROTATE = "rotate";
     private static final String UPGRADE = "upgrade";
     private static final String ACTION = "action";
@@ -62,6 +65,13 @@ public record ChangeRequests(
      */
     Optional<String> execute(Request request, Lease lease) {
         return request.object().object("spec").containsKey(ROTATE) ? rotate(request) : upgrade(request, lease);
+    }
+
+    /** An unfinished request for an upgrade blocks the same version in the spec, and its deletion ends that. */
+    void deleted(Request request) {
+        if (request.asked(UPGRADE, "version").isPresent() && !request.isDone()) {
+            reconcile.accept(request.tenant());
+        }
     }
 
     private Optional<String> rotate(Request request) {

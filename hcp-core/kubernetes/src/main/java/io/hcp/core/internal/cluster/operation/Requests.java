@@ -184,6 +184,9 @@ public final class Requests implements Watcher, AutoCloseable {
         if (object.kind().equals(Kind.TENANT)) {
             requestHandler.afterDeletion(object.name()).ifPresent(work -> deletions.put(object.id(), work));
         }
+        if (object.kind().equals(Kind.OPERATION)) {
+            changes.deleted(new Request(object));
+        }
         forget(object.id());
         Optional.ofNullable(running.get(object.id())).ifPresent(Operation::cancel);
     }
