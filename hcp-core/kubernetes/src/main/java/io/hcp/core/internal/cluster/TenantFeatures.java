@@ -200,7 +200,14 @@ final class TenantFeatures implements ManagedTenant {
         planning =
                 new TenantPlanning(b.resource, b.reader, resolver, provisioner, rotations, upgrades, deletion, adopter);
         rotation = new ClusterRotation(
-                b.cluster, b.time, b.reader, store, nodes, planning::withRotation, b.cache.newValue());
+                b.cluster,
+                b.time,
+                b.reader,
+                store,
+                nodes,
+                data::requireCurrentKeys,
+                planning::withRotation,
+                b.cache.newValue());
         upgrade = new ClusterUpgrade(
                 b.cluster, b.resource, b.reader, provisioner, upgrades.planner(), upgrades.preflight());
 

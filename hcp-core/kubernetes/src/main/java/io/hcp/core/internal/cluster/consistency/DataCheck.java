@@ -88,6 +88,19 @@ public record DataCheck(
                 });
     }
 
+    /**
+     * Throws if these Secrets are older than any copy of the record, including the one in the datastore. A rotation
+     * that continued from them would count as later progress, and hide that.
+     */
+    public void requireCurrentKeys(TenantSecrets secrets) {
+        DataRecords.requireKeys(records.newest(), secrets);
+        checkable()
+                .flatMap(known -> ifReachable(connections, copy -> copy.read(known.tenantId()))
+                        .flatMap(stored ->
+                                DataRecord.newest(Optional.of(known.tenantId()), List.of(Optional.of(known), stored))))
+                .ifPresent(newest -> DataRecords.requireKeys(Optional.of(newest), secrets));
+    }
+
     private static void requireFingerprints(DataRecord record, TenantSecrets secrets) {
         new TreeMap<>(record.fingerprints()).forEach((key, expected) -> {
             if (secrets.fingerprint(key)

@@ -12,7 +12,6 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.CachedValue;
-import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.gateway.Lease;
@@ -26,12 +25,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
  * Stores requests to start or control a tenant's key rotation. This class does not acquire the tenant's lease, because
  * an operation in another process may be holding it.
  *
+ * @param requireCurrentKeys throws if the Secrets are older copies
  * @param preview plans a reconcile that includes a rotation
  */
 public record ClusterRotation(
@@ -40,6 +41,7 @@ public record ClusterRotation(
         TenantReader reader,
         RotationStore store,
         RotationNodes nodes,
+        Consumer<TenantSecrets> requireCurrentKeys,
         BiFunction<StoredTenant, RotationState, Plan> preview,
         CachedValue<ListedUsers> latestUsers)
         implements TenantRotation {
@@ -124,7 +126,7 @@ public record ClusterRotation(
             throw damage;
         });
         OpenAdoption.requireNone(resource, secrets);
-        DataRecords.requireKeys(reader.resource().dataRecord(), secrets);
+        requireCurrentKeys.accept(secrets);
         TenantRecord tenant = resource.record();
         if (tenant.deleting() || !tenant.bootstrapped() || !secrets.hasAuthorities()) {
             throw new HcpException(

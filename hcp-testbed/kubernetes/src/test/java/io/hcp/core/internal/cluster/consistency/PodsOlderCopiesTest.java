@@ -295,4 +295,17 @@ class PodsOlderCopiesTest extends EncryptedPods {
 
         assertThat(trusted()).containsExactly("CN=kubernetes-2");
     }
+
+    @Test
+    void rotate_onlyTheDataKnowsOfARevocation_isRefused() {
+        rotate(RotatedPods.AT_ONCE);
+        ClusterObject saved = object(OWN);
+        List<ClusterObject> copies = List.of(saved, object("Secret acme-ca"), object(GENERATIONS));
+        rotate(Rotation.revoking());
+        replace(copies);
+        editStatus(tenant -> tenant.with(saved.object("status"), "status"));
+
+        assertThatThrownBy(() -> rotate(RotatedPods.AT_ONCE)).hasMessageContaining("lacks changes of key rotation 2");
+        assertThat(trusted()).containsExactly("CN=kubernetes-3");
+    }
 }
