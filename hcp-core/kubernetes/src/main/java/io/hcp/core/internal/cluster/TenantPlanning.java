@@ -2,13 +2,16 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.adoption.Adopter;
 import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.deletion.DeletionPlanner;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
@@ -102,15 +105,30 @@ record TenantPlanning(
     }
 
     /**
-     * Returns whether the last accepted spec would turn off encryption that the rejected spec still asks for. This
-     * happens if the status, which stores the last accepted spec, comes from a backup.
+     * Returns whether the last accepted spec lacks the KMS plugin that the data needs, or would stop encrypting a
+     * resource that the rejected spec still lists. This happens if the status, which stores the last accepted spec,
+     * comes from a backup.
      */
     private boolean dropsEncryption(TenantResource lastAccepted) {
-        return lastAccepted.spec().kubernetes().encryptionAtRest().isEmpty()
-                && !lastAccepted.record().encryption().keys().isEmpty()
-                && resource.seen()
-                        .filter(written -> written.object("spec", "kubernetes").containsKey("encryptionAtRest"))
-                        .isPresent();
+        TenantControlPlane spec = lastAccepted.spec();
+        EncryptionState data = lastAccepted.record().encryption();
+        List<String> kept = spec.kubernetes()
+                .encryptionAtRest()
+                .map(EncryptionState::resourcesOf)
+                .orElse(List.of());
+        return (data.usesKms() && spec.controlPlane().kmsPlugin().isEmpty())
+                || resource.seen().stream()
+                        .flatMap(written -> encryptedResources(written).stream())
+                        .anyMatch(name -> data.resources().contains(name) && !kept.contains(name));
+    }
+
+    /** Reads the field without parsing the spec, which may be invalid. */
+    private static List<String> encryptedResources(ClusterObject tenant) {
+        return tenant.object("spec", "kubernetes").containsKey("encryptionAtRest")
+                ? EncryptionState.resourcesOf(EncryptionAtRest.builder()
+                        .resources(tenant.texts("spec", "kubernetes", "encryptionAtRest", "resources"))
+                        .build())
+                : List.of();
     }
 
     /** Returns the plan that rolls an upgrade back, if one of its replicas has failed during this plan. */
