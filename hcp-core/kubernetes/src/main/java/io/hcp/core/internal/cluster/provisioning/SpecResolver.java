@@ -61,7 +61,7 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                         SpecValidator.checkChange(from.apply(withDefaults(before.servedSpec())), resolved);
                     }
                     upgrade.ifPresent(open -> SpecValidator.checkChange(
-                            from.apply(before.spec().withKubernetesVersion(open.reached())), resolved));
+                            from.apply(withDefaults(before.spec()).withKubernetesVersion(open.reached())), resolved));
                     stored.resource()
                             .flatMap(TenantResource::chosenSpec)
                             .ifPresent(chosen -> SpecValidator.checkChange(

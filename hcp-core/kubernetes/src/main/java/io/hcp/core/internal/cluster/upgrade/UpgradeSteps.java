@@ -6,6 +6,7 @@ import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.ControlPlaneSteps;
@@ -21,6 +22,8 @@ import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -139,7 +142,7 @@ public record UpgradeSteps(
             journal.writeNow(); // The status must report the version before the upgrade counts as done.
             resource.edit(
                     context.lease(),
-                    object -> UpgradeState.inProgress(object)
+                    object -> withCheckedTarget(object)
                             .map(state -> state.advanced().on(object))
                             .orElse(object));
             return "version " + version;
@@ -217,7 +220,20 @@ public record UpgradeSteps(
     private void record(StepContext context, UnaryOperator<UpgradeState> change) {
         resource.edit(
                 context.lease(),
-                object -> change.apply(UpgradeState.inProgress(object).orElseThrow(resource::changedMeanwhile))
+                object -> change.apply(withCheckedTarget(object).orElseThrow(resource::changedMeanwhile))
                         .on(object));
+    }
+
+    /**
+     * Returns the upgrade in progress, without a target that a user has put into the spec since it began. Only
+     * {@link #begin} may store a target, because a stored one counts as checked.
+     */
+    private static Optional<UpgradeState> withCheckedTarget(ClusterObject tenant) {
+        return UpgradeState.inProgress(tenant)
+                .map(adjusted -> UpgradeState.stored(tenant)
+                        .filter(stored -> stored.isInProgress() && stored.next().equals(adjusted.next()))
+                        .filter(stored ->
+                                !List.of(stored.target(), adjusted.reached()).contains(adjusted.target()))
+                        .orElse(adjusted));
     }
 }

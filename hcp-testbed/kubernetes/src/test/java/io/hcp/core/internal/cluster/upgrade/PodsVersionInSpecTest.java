@@ -314,4 +314,35 @@ class PodsVersionInSpecTest extends EncryptedPods {
         assertThat(new TenantResource(object(OWN)).record().renderRevision()).isEqualTo(Blueprint.RENDER_REVISION);
         with(hcp -> assertThat(hcp.plan("acme").steps()).isEmpty());
     }
+
+    @Test
+    void reconcile_nextMinorSetWhileTheSameProcessUpgrades_checksTheKubelets() {
+        create(OLD);
+        RotatedPods.addNode(world, "old", "v1.33.13", true);
+        setVersion("1.36.4");
+        FakeUnderCluster cluster = world.open();
+        cluster.later(
+                Duration.ofSeconds(25),
+                () -> world.applyAsOther(object(OWN)
+                        .with("1.37.2", "spec", "kubernetes", "version")
+                        .with(null, "status")));
+
+        assertThatThrownBy(() -> InMemoryPods.on(cluster).reconcile("acme").await(LIMIT))
+                .hasMessageContaining("kubelets are too old");
+        assertThat(images()).containsExactly("etcd:v3.6", "kube-apiserver:v1.36.4");
+    }
+
+    @Test
+    void reconcile_assignedFieldsLostDuringAnUpgrade_finishesIt() {
+        bringBack(described(OLD));
+        reconcile();
+        setVersion("1.37.2");
+        interrupt(hcp -> hcp.reconcile("acme").await(LIMIT));
+        edit(OWN, tenant -> tenant.withAnnotation("hcp.io/assigned", null));
+        editStatus(tenant -> tenant.with(null, "status"));
+
+        reconcile();
+
+        assertThat(images()).isEqualTo(NEW_IMAGES);
+    }
 }
