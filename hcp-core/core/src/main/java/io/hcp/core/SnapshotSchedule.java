@@ -52,9 +52,10 @@ public final class SnapshotSchedule implements AutoCloseable {
      * For each tenant or datastore, by name, the time of its newest snapshot. If no snapshot is known, the value is the
      * time at which this schedule first saw the tenant or datastore.
      */
-    private final Map<String, Instant> origins = new ConcurrentHashMap<>();
-
     private final Map<String, Instant> since = new ConcurrentHashMap<>();
+
+    /** For each tenant, the origin in the name of the last snapshot that this schedule took. */
+    private final Map<String, Instant> origins = new ConcurrentHashMap<>();
 
     /**
      * A tenant or datastore that this schedule backs up.
