@@ -1,10 +1,10 @@
 package io.hcp.testbed.simulation;
 
-import java.util.regex.Pattern;
 import io.hcp.core.internal.time.Time;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** What happened in one history. {@code -Dhcp.trace} prints it. */
 public final class Trace {
