@@ -2,7 +2,6 @@ package io.hcp.core.internal.cluster;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
-import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
@@ -11,7 +10,6 @@ import io.hcp.core.internal.cluster.adoption.Adopter;
 import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.deletion.DeletionPlanner;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
@@ -118,17 +116,9 @@ record TenantPlanning(
                 .orElse(List.of());
         return (data.usesKms() && spec.controlPlane().kmsPlugin().isEmpty())
                 || resource.seen().stream()
-                        .flatMap(written -> encryptedResources(written).stream())
+                        .filter(written -> written.object("spec", "kubernetes").containsKey("encryptionAtRest"))
+                        .flatMap(written -> new TenantResource(written).resourcesToEncrypt().stream())
                         .anyMatch(name -> data.resources().contains(name) && !kept.contains(name));
-    }
-
-    /** Reads the field without parsing the spec, which may be invalid. */
-    private static List<String> encryptedResources(ClusterObject tenant) {
-        return tenant.object("spec", "kubernetes").containsKey("encryptionAtRest")
-                ? EncryptionState.resourcesOf(EncryptionAtRest.builder()
-                        .resources(tenant.texts("spec", "kubernetes", "encryptionAtRest", "resources"))
-                        .build())
-                : List.of();
     }
 
     /** Returns the plan that rolls an upgrade back, if one of its replicas has failed during this plan. */

@@ -1,7 +1,6 @@
 package io.hcp.core.internal.cluster.encryption;
 
 import io.hcp.api.Condition;
-import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -93,9 +92,7 @@ public record KmsCoverage(TenantNames names, TenantResourceClient resource, Obje
      * because it may be invalid.
      */
     private void followResources(Lease lease, ClusterObject tenant) {
-        List<String> listed = tenant.texts("spec", "kubernetes", "encryptionAtRest", "resources");
-        List<String> desired = EncryptionState.resourcesOf(
-                EncryptionAtRest.builder().resources(listed).build());
+        List<String> desired = new TenantResource(tenant).resourcesToEncrypt();
         cache.caSecret().filter(KmsCoverage::isMarked).ifPresent(secret -> {
             List<String> covered =
                     List.of(secret.annotation(COVERED).orElseThrow().split(",", -1));

@@ -4,8 +4,10 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.Ports;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -288,6 +290,16 @@ public record TenantResource(ClusterObject object) {
         return AssignedFields.merge(object)
                 .text("spec", "networkProfile", "egressPolicy")
                 .isPresent();
+    }
+
+    /**
+     * Returns the resources that {@code encryptionAtRest} lists, or their default. Reads the field without parsing the
+     * spec, so this also works for an invalid spec.
+     */
+    public List<String> resourcesToEncrypt() {
+        return EncryptionState.resourcesOf(EncryptionAtRest.builder()
+                .resources(object.texts("spec", "kubernetes", "encryptionAtRest", "resources"))
+                .build());
     }
 
     /**
