@@ -96,9 +96,9 @@ public record DataCheck(
         DataRecords.requireKeys(records.newest(), secrets);
         checkable()
                 .flatMap(known -> ifReachable(connections, copy -> copy.read(known.tenantId()))
-                        .flatMap(stored ->
-                                DataRecord.newest(Optional.of(known.tenantId()), List.of(Optional.of(known), stored))))
-                .ifPresent(newest -> DataRecords.requireKeys(Optional.of(newest), secrets));
+                        .flatMap(Function.identity())
+                        .filter(stored -> stored.isNewerThan(known)))
+                .ifPresent(newer -> DataRecords.requireKeys(Optional.of(newer), secrets));
     }
 
     private static void requireFingerprints(DataRecord record, TenantSecrets secrets) {
