@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "4e985ff3"
-inputs: "c18cb735f1734175"
-date: "2026-12-27"
+commit: "7d1ccc3b"
+inputs: "0d8d4b00f33faa19"
+date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 389
+seconds: 370
 figures:
-- "during the rollout, 0 of 741 requests failed on new connections and 0 of 741 on\
-  \ long-lived ones (4 declined and sent again)"
-- "all 76 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 602 requests failed on new connections and 0 of 602 on\
+  \ long-lived ones (1 declined and sent again)"
+- "all 62 acknowledged writes were stored and reached all watches"
 problems: []
