@@ -45,4 +45,13 @@ class FoundCombinationsTest {
                                 "1008,POSTGRESQL,RETAIN,KUBECTL_SNAPSHOT:0:8000,RESTART_CONTAINER:8764:8000,KUBECTL_APPLY:6783:3000,RECONCILE:8871:0,CHANGE_FEATURE:9507:0,KUBECTL_RESTORE:8904:300,KUBECTL_RESTORE:5649:3000,UPGRADE:9864:3000,FAULT:8299:3000"))
                 .contains("UPGRADE TenantOperation", "remedy: delete the failed request");
     }
+
+    @Test
+    @Tag("remedy")
+    void restore_specAsksForAKeyThatWasNotCreatedYet_createsIt() {
+        assertThat(
+                        run(
+                                "1372,ONE_MEMBER,DELETE,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,OLDER_COPY:9296:60000,UPGRADE:5281:300,FAULT:1441:8000,LOSE_VOLUME:3699:20000,CHANGE_FEATURE:2141:8000"))
+                .contains("aesgcm", "remedy: restore a snapshot");
+    }
 }

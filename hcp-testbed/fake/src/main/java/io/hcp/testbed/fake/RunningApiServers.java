@@ -14,6 +14,8 @@ import java.util.Optional;
 
 /** The API servers of all simulated replicas, with the files that each has read at its start. Thread-safe. */
 public final class RunningApiServers {
+    private static final String ENCRYPTION_CONFIG = "config/encryption.yaml";
+
     private final UnderWorld world;
     private final Map<String, Started> started = new HashMap<>();
     private final Map<String, StoredSecrets> secrets = new HashMap<>();
@@ -85,7 +87,9 @@ public final class RunningApiServers {
         String version = ApiServerInPod.version(pod);
         int minor = version.isEmpty() ? 0 : KubernetesVersion.parse(version).minor();
         return MountedFiles.ofApiServer(world.entries(), pod)
+                // The real API server exits if a key is a placeholder, which is not Base64.
+                .filter(files -> !files.getOrDefault(ENCRYPTION_CONFIG, "").contains("${"))
                 .map(files -> new Started(
-                        files, FakeApiServer.start(minor, Optional.ofNullable(files.get("config/encryption.yaml")))));
+                        files, FakeApiServer.start(minor, Optional.ofNullable(files.get(ENCRYPTION_CONFIG)))));
     }
 }

@@ -21,7 +21,15 @@ public record StepReasons(TenantControlPlane desired, ObservedTenant observed) {
 
     /** Returns why an encryption key must be created. */
     public Optional<String> toCreateKey() {
-        EncryptionState known = observed.record().map(TenantRecord::encryption).orElse(EncryptionState.NONE);
+        return toCreateKey(EncryptionState.NONE);
+    }
+
+    /** Like {@link #toCreateKey()}, for a restore, after which the tenant also has the keys of the snapshot. */
+    public Optional<String> toCreateKey(EncryptionState ofSnapshot) {
+        EncryptionState known = observed.record()
+                .map(TenantRecord::encryption)
+                .orElse(EncryptionState.NONE)
+                .reading(ofSnapshot);
         return known.with(desired.kubernetes().encryptionAtRest()).equals(known)
                 ? Optional.empty()
                 : Optional.of("the encryption at rest settings are new or changed");

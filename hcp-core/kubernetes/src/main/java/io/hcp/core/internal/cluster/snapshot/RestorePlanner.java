@@ -82,6 +82,9 @@ public record RestorePlanner(
         if (!observed.hasAuthorities() || lacksRotatedKeys) {
             plan.add(steps.importKeys(restoration), "the tenant's clients and nodes trust the CAs in the snapshot");
         }
+        plan.add(
+                provisioning.encryption().createKey(),
+                plan.reasons().toCreateKey(restoration.head().tenant().encryption()));
         if (observed.hasAny(Kind.DEPLOYMENT)) {
             plan.add(deletion.stopControlPlane(), "the stored data will be replaced");
         }

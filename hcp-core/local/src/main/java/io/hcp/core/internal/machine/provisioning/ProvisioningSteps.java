@@ -96,7 +96,7 @@ public record ProvisioningSteps(Machine machine, TenantGateways gateways, Record
      * Creates an encryption key. The key file is written before the key is listed in {@code tenant.yaml}, because a
      * listed key without a file is treated as lost.
      */
-    LocalStep createKey() {
+    public LocalStep createKey() {
         return LocalStep.of(StepTitles.CREATE_KEY, Duration.ofMillis(100), context -> createKeys(context.lease()))
                 .withIrreversible(Optional.of(Irreversible.ENCRYPTION));
     }

@@ -64,7 +64,11 @@ public final class RestorePlanner {
         if (!observed.pkiPresent() || !observed.outdatedCertificates().isEmpty()) {
             plan.add(provisioning.reissueCertificates(), "certificates may have expired or differ from the spec");
         }
-        plan.add(provisioning.admit(), new StepReasons(desired, observed).toAdmit());
+        StepReasons reasons = new StepReasons(desired, observed);
+        plan.add(provisioning.admit(), reasons.toAdmit());
+        plan.add(
+                provisioning.createKey(),
+                reasons.toCreateKey(restoration.head().tenant().encryption()));
         planData(restoration);
         plan.add(provisioning.bootstrap(), "the snapshot may lack the bootstrap RBAC");
         if (observed.addonsOutdated()) {
