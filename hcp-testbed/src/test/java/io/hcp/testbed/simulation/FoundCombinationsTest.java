@@ -54,4 +54,12 @@ class FoundCombinationsTest {
                                 "1372,ONE_MEMBER,DELETE,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,OLDER_COPY:9296:60000,UPGRADE:5281:300,FAULT:1441:8000,LOSE_VOLUME:3699:20000,CHANGE_FEATURE:2141:8000"))
                 .contains("aesgcm", "remedy: restore a snapshot");
     }
+
+    @Test
+    @Tag("remedy")
+    void openAdoption_clusterCaDeleted_isNotHandedBackWithoutIt() {
+        assertThat(run("1582,ADOPTED,SNAPSHOT,KUBECTL_DELETE_OBJECT:5908:20000"))
+                .contains("Secret acme-ca", "remedy: restore Secrets")
+                .doesNotContain("hand back");
+    }
 }

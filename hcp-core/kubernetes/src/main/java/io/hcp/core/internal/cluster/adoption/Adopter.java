@@ -123,7 +123,7 @@ public record Adopter(
                 throw OpenAdoption.unfinished(open.resource(), open.stage()).asException();
             case ADOPTING -> toResume(kind, submitted, open);
             case ADOPTED -> {
-                Obstacles.requireNone(Obstacles.list(open.lacksKeys()));
+                Obstacles.requireNone(Obstacles.list(open.lostCa(kamaji).or(open::lacksKeys)));
                 yield provisioner.plan(
                         kind, resolve(submitted, open.found(), open.saved()), open.found(), RequestedChanges.NONE);
             }

@@ -10,6 +10,8 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.StoredTenant;
+import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.pki.Authority;
 import java.util.Optional;
 
 /**
@@ -93,11 +95,11 @@ public record OpenAdoption(AdoptionStage stage, TenantResource resource, StoredT
 
     /**
      * Returns a blocker if the tenant cannot be handed back, because Kamaji's TenantControlPlane or the saved copies of
-     * Kamaji's objects are gone. Objects that are handed back to a deleted owner would be garbage collected.
+     * Kamaji's objects or the cluster CA are gone. Objects that are handed back to a deleted owner would be garbage collected.
      */
     Optional<Obstacle> handBackBlocker(KamajiObjects kamaji) {
         if (!hasTaken() || saved().filter(kamaji::isStaying).isPresent()) {
-            return Optional.empty();
+            return lostCa(kamaji);
         }
         boolean isDue = stage == AdoptionStage.ADOPTED || resource.object().isDeleting();
         return Optional.of(new Obstacle(
@@ -120,7 +122,9 @@ public record OpenAdoption(AdoptionStage stage, TenantResource resource, StoredT
             return Optional.of(unfinished(resource, AdoptionStage.RETURNING))
                     .filter(any -> handBackBlocker(kamaji).isEmpty());
         }
-        return stage == AdoptionStage.ADOPTED ? lacksKeys() : Optional.of(unfinished(resource, stage));
+        return stage == AdoptionStage.ADOPTED
+                ? lostCa(kamaji).or(this::lacksKeys)
+                : Optional.of(unfinished(resource, stage));
     }
 
     /**
@@ -133,6 +137,20 @@ public record OpenAdoption(AdoptionStage stage, TenantResource resource, StoredT
                         "tenant \"" + name() + "\" is marked as adopted, but the library does not have its keys",
                         "call adoptions().handBack(\"" + name() + "\"): Kamaji has them"))
                 .filter(any -> !found.secrets().hasAuthorities());
+    }
+
+    /** Returns a blocker if the cluster CA's Secret is gone. Kamaji uses the same Secret, and has no other copy. */
+    Optional<Obstacle> lostCa(KamajiObjects kamaji) {
+        TenantSecrets secrets = found.secrets();
+        String secret = secrets.names().authority(Authority.CLUSTER);
+        return Obstacles.when(
+                secrets.adoption().isPresent()
+                        && secrets.clusterAuthority().isEmpty()
+                        && kamaji.resource().isPresent()
+                        && kamaji.objects().get(Kind.SECRET, secret).isEmpty(),
+                ErrorKind.PKI_DAMAGED,
+                "Secret %s of tenant \"%s\" was deleted during its adoption from Kamaji".formatted(secret, name()),
+                "restore the Secret from a backup. Without it, Kamaji would create a new CA, which locks out all clients and nodes");
     }
 
     private String name() {
