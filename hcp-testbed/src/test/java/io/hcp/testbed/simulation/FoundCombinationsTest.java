@@ -62,4 +62,12 @@ class FoundCombinationsTest {
                 .contains("Secret acme-ca", "remedy: restore Secrets")
                 .doesNotContain("hand back");
     }
+
+    @Test
+    void encryption_turnedOnWhileReplicasHaveNoDeployment_sharesTheKeyFirst() {
+        assertThat(
+                        run(
+                                "1466,POSTGRESQL,RETAIN,CHANGE_FEATURE:9485:1000,FAULT:2972:300,KUBECTL_DELETE_OBJECT:1656:0,BREAK_RELEASE:9185:3000,SUSPEND:3032:1000,KUBECTL_SNAPSHOT:7158:3000"))
+                .contains("kms", "Deployment acme Orphan");
+    }
 }

@@ -71,7 +71,7 @@ final class TenantBase {
         workloads = new TenantWorkloads(names, objects);
         reader = new TenantReader(names, objects, resource, cache, workloads);
         certificates = new CertificateStore(cache, stores, clock, namespace.renewal());
-        renderer = new TenantRenderer(names, resource, cache, stores);
+        renderer = new TenantRenderer(workloads, resource, cache, stores);
         drift = new AdmittedDrift(objects);
         applier = new ServerSideApply(cache, objects, drift);
         dataRecords = new DataRecords(resource, cache);

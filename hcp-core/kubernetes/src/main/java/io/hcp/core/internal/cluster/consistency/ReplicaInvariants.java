@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.SecretOwners;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.step.WriteGuard;
 import io.hcp.core.internal.cluster.view.DeploymentView;
@@ -30,7 +31,8 @@ import java.util.regex.Pattern;
  * Checks each new pod template of the replicas before it is written. The planners should never ask for one that fails
  * here. So these checks read the rendered objects, and share no logic with the planners.
  */
-public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectCache cache) implements WriteGuard {
+public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectCache cache, TenantWorkloads workloads)
+        implements WriteGuard {
     private static final Pattern PROVIDER =
             Pattern.compile("(?m)^[\\s-]*\"?(identity|kms|secretbox|aesgcm|aescbc)\"?:");
     private static final String CONFIG = ContainerFiles.key("config/" + EncryptionFile.NAME);
@@ -45,7 +47,7 @@ public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectC
                     .isEmpty()) {
                 PodView template = new DeploymentView(object).template();
                 requireNoForeignSecret(template);
-                requireEncryption(context.record(), template, live.map(found -> new DeploymentView(found).template()));
+                requireEncryption(context.record(), template, live);
             }
         }
     }
@@ -68,7 +70,7 @@ public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectC
         }
     }
 
-    private void requireEncryption(TenantRecord tenant, PodView template, Optional<PodView> live) {
+    private void requireEncryption(TenantRecord tenant, PodView template, Optional<ClusterObject> live) {
         if (tenant.encryption().resources().isEmpty()) {
             return;
         }
@@ -82,8 +84,9 @@ public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectC
             throw violation("would lack the encryption keys " + String.join(", ", missing));
         }
         // When encryption is turned on, one rollout only distributes the key.
-        boolean isTurnedOn = live.filter(found -> !mayEncrypt(found)).isPresent();
-        if (asksForEncryption(tenant) && !encrypts(config) && !isTurnedOn) {
+        if (asksForEncryption(tenant)
+                && !encrypts(config)
+                && workloads.lastTemplate(live).map(this::mayEncrypt).orElse(true)) {
             throw violation("would store objects unencrypted");
         }
     }

@@ -4,7 +4,7 @@ import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionFile;
-import io.hcp.core.internal.cluster.view.DeploymentView;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.Optional;
 
@@ -19,18 +19,18 @@ public final class KeyRollout {
     /**
      * Returns the spec for the first rollout: the desired spec, but with the current encryption settings.
      *
-     * @param live the existing Deployment
+     * @param live the pod template of the existing replicas
      * @return empty if no extra rollout is needed, because the replicas can already decrypt data that is written with
      *     the desired settings
      */
     public static Optional<TenantControlPlane> first(
-            TenantControlPlane desired, Optional<DeploymentView> live, TenantSecrets secrets) {
+            TenantControlPlane desired, Optional<PodView> live, TenantSecrets secrets) {
         Optional<EncryptionAtRest> next = desired.kubernetes().encryptionAtRest();
         if (next.isEmpty() || live.isEmpty()) {
             return Optional.empty();
         }
-        Optional<String> config = secrets.encryptionConfig(live.get().template());
-        if (config.isEmpty() && live.get().template().mentions(EncryptionFile.NAME)) {
+        Optional<String> config = secrets.encryptionConfig(live.get());
+        if (config.isEmpty() && live.get().mentions(EncryptionFile.NAME)) {
             return Optional.empty(); // The config is lost. Taking that for "not encrypted" would store plaintext.
         }
         Optional<EncryptionAtRest> now;
@@ -48,7 +48,7 @@ public final class KeyRollout {
      * Returns the tenant's spec and state for the first rollout, or {@code tenant} itself if one rollout is enough. The
      * result keeps the current encryption settings in its spec, but already lists the new key in its encryption state.
      */
-    public static TenantRecord first(TenantRecord tenant, Optional<DeploymentView> live, TenantSecrets secrets) {
+    public static TenantRecord first(TenantRecord tenant, Optional<PodView> live, TenantSecrets secrets) {
         return first(tenant.spec(), live, secrets).map(tenant::withSpec).orElse(tenant);
     }
 }

@@ -45,7 +45,8 @@ public record ControlPlaneSteps(
         Optional<ClusterObject> deployment =
                 plan.desired().map(DesiredObjects::deployment).filter(observed::has);
         if (deployment.isEmpty()) {
-            plan.add(start(), "version " + plan.version(), after);
+            planSharedKey(plan, after);
+            plan.add(start(), "version " + plan.version(), observed.sharesKey() ? plan.ids() : after);
         } else if (observed.isRoll(deployment.get())) {
             planSharedKey(plan, after);
             plan.add(roll(plan), reasonToRoll(observed, deployment.get()), observed.sharesKey() ? plan.ids() : after);

@@ -82,7 +82,7 @@ public record TenantObserver(
                 last.<Map<String, Duration>>map(JournalEntry::took).orElseGet(Map::of),
                 complete(content, stored, desired, last),
                 store,
-                KeyRollout.first(desired, stored.deployment(), stored.secrets()).isPresent(),
+                sharesKey(stored, desired),
                 Map.of(),
                 stored.served());
     }
@@ -118,6 +118,16 @@ public record TenantObserver(
                 || last.filter(entry -> entry.isBetween(StepTitles.RECORD, BootstrapSteps.PUBLISH))
                         .isPresent()
                 || !ObjectRenderer.joining(desired).isLike(ObjectRenderer.joining(served.get()));
+    }
+
+    private boolean sharesKey(StoredTenant stored, TenantControlPlane desired) {
+        return desired.kubernetes().encryptionAtRest().isPresent()
+                && stored.secrets().hasAuthorities()
+                && KeyRollout.first(
+                                desired,
+                                workloads.lastTemplate(stored.deployment().map(DeploymentView::object)),
+                                stored.secrets())
+                        .isPresent();
     }
 
     private static List<String> missingKeys(TenantSecrets secrets, TenantRecord record) {

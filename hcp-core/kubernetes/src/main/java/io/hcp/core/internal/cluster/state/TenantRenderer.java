@@ -10,7 +10,6 @@ import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.render.SecretObjects;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.render.TenantObjects;
-import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import java.util.Optional;
  */
 public final class TenantRenderer {
     private final TenantNames names;
+    private final TenantWorkloads workloads;
     private final TenantResourceClient resource;
     private final ObjectCache cache;
     private final StoreLookup stores;
@@ -28,8 +28,10 @@ public final class TenantRenderer {
 
     private record Rendered(List<Object> inputs, DesiredObjects objects) {}
 
-    public TenantRenderer(TenantNames names, TenantResourceClient resource, ObjectCache cache, StoreLookup stores) {
-        this.names = names;
+    public TenantRenderer(
+            TenantWorkloads workloads, TenantResourceClient resource, ObjectCache cache, StoreLookup stores) {
+        this.names = workloads.names();
+        this.workloads = workloads;
         this.resource = resource;
         this.cache = cache;
         this.stores = stores;
@@ -79,7 +81,7 @@ public final class TenantRenderer {
      */
     public TenantRecord withKeyForReading(TenantRecord tenant) {
         return KeyRollout.first(
-                tenant, cache.get(Kind.DEPLOYMENT, names.controlPlane()).map(DeploymentView::new), cache.secrets());
+                tenant, workloads.lastTemplate(cache.get(Kind.DEPLOYMENT, names.controlPlane())), cache.secrets());
     }
 
     public synchronized void trim() {

@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,18 @@ public record TenantWorkloads(TenantNames names, ClusterObjects objects) {
 
     public Optional<StatefulSetView> etcd() {
         return objects.get(Kind.STATEFUL_SET, names.etcd()).map(StatefulSetView::new);
+    }
+
+    /**
+     * Returns the pod template of the replicas. Pods can outlive their Deployment, and keep serving. So if it is
+     * missing, the newest replica stands for its template.
+     */
+    public Optional<PodView> lastTemplate(Optional<ClusterObject> deployment) {
+        return deployment
+                .map(live -> new DeploymentView(live).template())
+                .or(() -> replicas().stream()
+                        .filter(pod -> !pod.isTerminated())
+                        .max(Comparator.comparing(PodView::createdAt)));
     }
 
     public Optional<DeploymentView> deployment() {

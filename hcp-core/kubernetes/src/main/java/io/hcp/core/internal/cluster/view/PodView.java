@@ -4,6 +4,7 @@ import io.hcp.api.model.Component;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,10 @@ public record PodView(ClusterObject object) {
 
     public String uid() {
         return object.uid().orElse("");
+    }
+
+    public Instant createdAt() {
+        return object.instant("metadata", "creationTimestamp").orElse(Instant.EPOCH);
     }
 
     public boolean isDeleting() {
