@@ -70,4 +70,12 @@ class FoundCombinationsTest {
                                 "1466,POSTGRESQL,RETAIN,CHANGE_FEATURE:9485:1000,FAULT:2972:300,KUBECTL_DELETE_OBJECT:1656:0,BREAK_RELEASE:9185:3000,SUSPEND:3032:1000,KUBECTL_SNAPSHOT:7158:3000"))
                 .contains("kms", "Deployment acme Orphan");
     }
+
+    @Test
+    void rejectedSpec_onlyTheDatastoreKnowsOfTheEncryption_keepsEncrypting() {
+        assertThat(
+                        run(
+                                "2075,POSTGRESQL,RETAIN,ENCRYPT:0:20000,OLDER_COPY:9705:300,UPGRADE:7584:300,CHANGE_FEATURE:5388:0"))
+                .contains("EVERYTHING", "with status");
+    }
 }

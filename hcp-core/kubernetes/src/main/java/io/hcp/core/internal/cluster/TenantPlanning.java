@@ -68,6 +68,11 @@ record TenantPlanning(
 
     ClusterPlan toReconcile(StoredTenant stored) {
         TenantResource tenant = stored.resource().orElseGet(resource::require);
+        if (resource.refusal().isPresent() && !isSafeFallback(tenant, stored)) {
+            // A plan for the last accepted spec has run into a newer data record, and is being made again.
+            resource.useWrittenSpec();
+            return toReconcile(reader.read());
+        }
         return OpenAdoption.of(stored)
                 .map(adopter::toReconcile)
                 .orElseGet(() ->
@@ -90,7 +95,7 @@ record TenantPlanning(
     Optional<ClusterPlan> toLastAccepted() {
         StoredTenant stored = reader.read();
         return stored.resource()
-                .filter(tenant -> !stored.hasMoreMembers(tenant.spec()) && !dropsEncryption(tenant))
+                .filter(tenant -> isSafeFallback(tenant, stored))
                 .filter(tenant -> OpenAdoption.of(stored).stream()
                         .allMatch(open -> open.stage() == AdoptionStage.ADOPTED
                                 && open.lacksKeys().isEmpty()))
@@ -100,6 +105,10 @@ record TenantPlanning(
                 .filter(planned -> planned.plan().steps().stream()
                         .anyMatch(step -> !step.id().equals(StepIds.AWAIT_ROLLOUT)
                                 && !step.id().equals(StepTitles.AWAIT_READY)));
+    }
+
+    private boolean isSafeFallback(TenantResource lastAccepted, StoredTenant stored) {
+        return !stored.hasMoreMembers(lastAccepted.spec()) && !dropsEncryption(lastAccepted);
     }
 
     /**
