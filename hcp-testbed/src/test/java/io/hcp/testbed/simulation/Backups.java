@@ -107,7 +107,14 @@ final class Backups {
         List<ClusterObject> secrets = all.subList(0, all.size() - 1);
         List<ClusterObject> copies = switch (scope) {
             case TENANT -> List.of(all.get(all.size() - 1));
-            case ONE_SECRET -> History.any(secrets, choice).stream().toList();
+            case ONE_SECRET ->
+                History.any(
+                                secrets.stream()
+                                        .filter(secret -> !secret.object("data").isEmpty())
+                                        .toList(),
+                                choice)
+                        .stream()
+                        .toList();
             case ROTATED_KEYS ->
                 secrets.stream()
                         .filter(secret -> secret.name().equals("acme.generations"))

@@ -78,4 +78,13 @@ class FoundCombinationsTest {
                                 "2075,POSTGRESQL,RETAIN,ENCRYPT:0:20000,OLDER_COPY:9705:300,UPGRADE:7584:300,CHANGE_FEATURE:5388:0"))
                 .contains("EVERYTHING", "with status");
     }
+
+    @Test
+    @Tag("remedy")
+    void olderCopyOfEverything_andTheDataIsLost_doesNotUndoARotation() {
+        assertThat(
+                        run(
+                                "1016,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_APPLY:4236:8000,ROTATE:7695:180000,KUBECTL_DELETE_CLAIM:2653:1000,OLDER_COPY:3789:0"))
+                .contains("EVERYTHING", "remedy: restore Secrets");
+    }
 }

@@ -16,6 +16,7 @@ import io.hcp.pki.PkiTexts;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -291,5 +292,13 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
      */
     public Optional<ClusterObject> adoption() {
         return Optional.ofNullable(secrets.get(names.adoption()));
+    }
+
+    /** Returns the Secrets that only hold a copy of the data record. There are several only if older ones were restored. */
+    public List<ClusterObject> recordCopies() {
+        return secrets.values().stream()
+                .filter(secret -> names.isRecordCopy(secret.name()))
+                .sorted(Comparator.comparing(ClusterObject::name))
+                .toList();
     }
 }

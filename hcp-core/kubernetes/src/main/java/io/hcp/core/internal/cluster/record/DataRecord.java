@@ -62,9 +62,9 @@ public record DataRecord(
                 Map.of());
     }
 
-    /** Reads the record from the cluster CA's Secret. Returns empty if it is missing or damaged. */
-    public static Optional<DataRecord> on(ClusterObject caSecret) {
-        return caSecret.annotation(ANNOTATION).flatMap(DataRecordText::read);
+    /** Reads the record from a Secret's annotation. Returns empty if it is missing or damaged. */
+    public static Optional<DataRecord> on(ClusterObject secret) {
+        return secret.annotation(ANNOTATION).flatMap(DataRecordText::read);
     }
 
     /** Returns the newest of the copies that belong to a tenant. Of equally new copies, the first is returned. */

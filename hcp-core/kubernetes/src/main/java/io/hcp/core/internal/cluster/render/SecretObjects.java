@@ -144,6 +144,15 @@ public record SecretObjects(ObjectMetadata objectMetadata) {
                 .build();
     }
 
+    /** Renders an empty Secret for a copy of the data record. It is kept for as long as the CAs. */
+    public Secret recordCopy(long counter) {
+        return secret(
+                        objectMetadata.unowned(objectMetadata.names().recordCopy(counter), ObjectMetadata.AUTHORITY),
+                        OPAQUE,
+                        Map.of())
+                .build();
+    }
+
     private static SecretBuilder secret(ObjectMeta metadata, String type, Map<String, String> texts) {
         SortedMap<String, String> data = new TreeMap<>();
         texts.forEach((key, text) ->

@@ -10,6 +10,8 @@ import java.util.Map;
  * @param tenant the tenant's name, which is the prefix of the objects' names
  */
 public record TenantNames(String namespace, String tenant) {
+    private static final String RECORD_COPY = ".record-";
+
     /** Returns the name of the control plane's Deployment, Service, PodDisruptionBudget and ServiceAccount. */
     public String controlPlane() {
         return tenant;
@@ -92,6 +94,15 @@ public record TenantNames(String namespace, String tenant) {
     /** Returns the name of the Secret with the rotated CAs and service account keys, and the rotation state. */
     public String generations() {
         return tenant + ".generations";
+    }
+
+    /** Returns the name of the Secret with the copy of the data record that has this counter. */
+    public String recordCopy(long counter) {
+        return tenant + RECORD_COPY + counter;
+    }
+
+    public boolean isRecordCopy(String secret) {
+        return secret.startsWith(tenant + RECORD_COPY);
     }
 
     /**

@@ -14,22 +14,27 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The copies of a tenant's {@link DataRecord} that this process has seen, apart from the one in the status. No I/O.
  *
- * @param inSecret the copy on the cluster CA's Secret
+ * @param inSecrets the copies on the cluster CA's Secret and on the Secrets named after their counters
  * @param inDatastore what the last check of the datastore found; empty if the other copies were up to date
  * @param keys the progress of the keys in the tenant's Secrets; empty until these have been listed
  */
-record KnownDataRecord(Optional<DataRecord> inSecret, Optional<DataRecord> inDatastore, Optional<KeyProgress> keys) {
-    static final KnownDataRecord NONE = new KnownDataRecord(Optional.empty(), Optional.empty(), Optional.empty());
+record KnownDataRecord(
+        List<Optional<DataRecord>> inSecrets, Optional<DataRecord> inDatastore, Optional<KeyProgress> keys) {
+    static final KnownDataRecord NONE = new KnownDataRecord(List.of(), Optional.empty(), Optional.empty());
 
     KnownDataRecord with(TenantSecrets secrets) {
         KeyProgress present = KeyProgress.of(secrets.rotationText());
         Optional<DataRecord> stored =
                 secrets.clusterAuthority().flatMap(ca -> DataRecord.on(ca).or(() -> ofRetained(ca, present)));
-        return new KnownDataRecord(stored, inDatastore, Optional.of(present));
+        List<Optional<DataRecord>> copies = Stream.concat(
+                        Stream.of(stored), secrets.recordCopies().stream().map(DataRecord::on))
+                .toList();
+        return new KnownDataRecord(copies, inDatastore, Optional.of(present));
     }
 
     /** Derives the record of a tenant that an earlier library version deleted with policy {@code Retain}. */
@@ -43,13 +48,15 @@ record KnownDataRecord(Optional<DataRecord> inSecret, Optional<DataRecord> inDat
     }
 
     KnownDataRecord withDatastore(Optional<DataRecord> found) {
-        return new KnownDataRecord(inSecret, found, keys);
+        return new KnownDataRecord(inSecrets, found, keys);
     }
 
     Optional<DataRecord> newest(ClusterObject tenant) {
         Optional<DataRecord> inStatus =
                 tenant.text("status", DataRecord.STATUS_FIELD).flatMap(DataRecordText::read);
-        return DataRecord.newest(tenant.text("spec", "tenantId"), List.of(inSecret, inStatus, inDatastore));
+        Optional<String> tenantId = tenant.text("spec", "tenantId");
+        Optional<DataRecord> inSecret = DataRecord.newest(tenantId, inSecrets);
+        return DataRecord.newest(tenantId, List.of(inSecret, inStatus, inDatastore));
     }
 
     /** Returns the custom resource with its stored state corrected by the newest record. */

@@ -61,6 +61,12 @@ class PodsOlderCopiesTest extends EncryptedPods {
         }
     }
 
+    private List<String> recordCopies() {
+        return world.objects().keySet().stream()
+                .filter(id -> id.startsWith("Secret acme.record-"))
+                .toList();
+    }
+
     private void setVersion(String version) {
         edit(OWN, tenant -> tenant.with(version, "spec", "kubernetes", "version"));
     }
@@ -113,6 +119,7 @@ class PodsOlderCopiesTest extends EncryptedPods {
 
         replace(backup);
         if (losesStatus) {
+            recordCopies().forEach(world::destroy);
             editStatus(tenant -> tenant.with(null, "status"));
         }
         assertThatThrownBy(this::reconcile)
@@ -137,6 +144,7 @@ class PodsOlderCopiesTest extends EncryptedPods {
         upgrade("1.37.2");
 
         replace(backup);
+        recordCopies().forEach(world::destroy);
         editStatus(tenant -> tenant.with(null, "status"));
 
         assertThatThrownBy(this::reconcile).hasMessageContaining("1.37.2");
@@ -232,6 +240,7 @@ class PodsOlderCopiesTest extends EncryptedPods {
         rotate(RotatedPods.AT_ONCE);
         edit("Secret acme-ca", secret -> secret.withAnnotation(DataRecord.ANNOTATION, before));
         editStatus(tenant -> tenant.with(before, "status", DataRecord.STATUS_FIELD));
+        recordCopies().forEach(world::destroy);
         world.ownEtcd("acme-etcd")
                 .store(new KeyValue(Octets.utf8("/registry/hcp-data-record"), Octets.utf8(before), 0));
         List<String> pods = podUids();
@@ -290,6 +299,7 @@ class PodsOlderCopiesTest extends EncryptedPods {
         replace(copies);
         editStatus(tenant -> tenant.with(null, "status"));
         world.destroy("Secret acme.generations");
+        recordCopies().forEach(world::destroy);
 
         assertThatThrownBy(this::reconcile).isInstanceOf(HcpException.class);
 
@@ -304,8 +314,43 @@ class PodsOlderCopiesTest extends EncryptedPods {
         rotate(Rotation.revoking());
         replace(copies);
         editStatus(tenant -> tenant.with(saved.object("status"), "status"));
+        recordCopies().forEach(world::destroy);
 
         assertThatThrownBy(() -> rotate(RotatedPods.AT_ONCE)).hasMessageContaining("lacks changes of key rotation 2");
         assertThat(trusted()).containsExactly("CN=kubernetes-3");
+    }
+
+    @Test
+    @Tag("remedy")
+    void reconcile_everythingFromBeforeARevocationAndEtcdIsDown_doesNotTrustTheOldCaAgain() {
+        rotate(RotatedPods.AT_ONCE);
+        List<ClusterObject> copies = List.of(object(OWN), object("Secret acme-ca"), object(GENERATIONS));
+        rotate(Rotation.revoking());
+        ClusterObject current = object(GENERATIONS);
+        assertThat(recordCopies()).hasSize(1);
+
+        replace(copies);
+        editStatus(tenant -> tenant.with(null, "status"));
+        world.destroy("StatefulSet acme-etcd");
+
+        assertThat(refused(ErrorKind.PKI_DAMAGED, this::reconcile)).contains("from a later backup");
+        assertThat(trusted()).containsExactly("CN=kubernetes-3");
+
+        replace(List.of(current));
+        reconcile();
+        assertIsWhole();
+    }
+
+    @Test
+    void reconcile_everythingFromBeforeAnUpgradeAndEtcdIsDown_doesNotStartTheOlderEtcd() {
+        List<ClusterObject> backup = backUp();
+        upgrade("1.37.2");
+
+        replace(backup);
+        editStatus(tenant -> tenant.with(null, "status"));
+        world.destroy("StatefulSet acme-etcd");
+
+        assertThatThrownBy(this::reconcile).hasMessageContaining("1.37.2");
+        assertThat(images()).doesNotContain("etcd:v3.6");
     }
 }
