@@ -87,4 +87,13 @@ class FoundCombinationsTest {
                                 "1016,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_APPLY:4236:8000,ROTATE:7695:180000,KUBECTL_DELETE_CLAIM:2653:1000,OLDER_COPY:3789:0"))
                 .contains("EVERYTHING", "remedy: restore Secrets");
     }
+
+    @Test
+    void olderCopy_fromTheMiddleOfACompletedRestore_doesNotAskToRepeatIt() {
+        assertThat(
+                        run(
+                                "1575,POSTGRESQL,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:526:0,KUBECTL_APPLY:1882:8000,OLDER_COPY:7218:0"))
+                .contains("KUBECTL_RESTORE", "OLDER_COPY TenantControlPlane")
+                .doesNotContain("remedy");
+    }
 }

@@ -37,6 +37,7 @@ final class Model {
 
     private static final List<String> AUTHORITIES =
             List.of("Secret acme-ca", "Secret acme-etcd", "Secret acme-proxy", "Secret acme-sa");
+    private static final String RESTORE_BEGUN_AT = "hcp.io/restore-begun-at";
     private static final Duration BETWEEN_WRITES = Duration.ofSeconds(3);
 
     private final UnderWorld world;
@@ -55,6 +56,11 @@ final class Model {
 
     private Map<String, ClusterObject> objects = Map.of();
     private Optional<String> restoring = Optional.empty();
+
+    /** The snapshot that the custom resource names. It differs from {@link #restoring} in an older copy. */
+    private Optional<String> marker = Optional.empty();
+
+    private Optional<String> begunAt = Optional.empty();
     private int requestedRestores;
     private int deletions;
     private boolean mayHaveLostData;
@@ -102,10 +108,9 @@ final class Model {
 
     void olderCopyRestored() {
         keys.olderCopyRestored();
-        // The copy may have the marker of a restore that has ended since.
-        restoring = tenant().flatMap(resource -> new TenantResource(resource).recordAnnotation())
-                .flatMap(RecordAnnotation::restoring)
-                .or(() -> restoring);
+        // The copy may have the marker of a restore that has ended since, or lack that of an unfinished one.
+        marker = restoreMarker();
+        begunAt = tenant().flatMap(resource -> resource.annotation(RESTORE_BEGUN_AT));
     }
 
     void restoreRequested() {
@@ -264,10 +269,19 @@ final class Model {
         deletions++;
     }
 
+    private Optional<String> restoreMarker() {
+        return tenant().flatMap(resource -> new TenantResource(resource).recordAnnotation())
+                .flatMap(RecordAnnotation::restoring);
+    }
+
     private void followRestore() {
-        Optional<RecordAnnotation> record =
-                tenant().flatMap(resource -> new TenantResource(resource).recordAnnotation());
-        Optional<String> now = record.flatMap(RecordAnnotation::restoring);
+        Optional<String> now = restoreMarker();
+        Optional<String> begun = tenant().flatMap(resource -> resource.annotation(RESTORE_BEGUN_AT));
+        if (now.equals(marker) && begun.equals(begunAt)) {
+            return;
+        }
+        marker = now;
+        begunAt = begun;
         if (now.isPresent() && !now.equals(restoring)) {
             Violation.require(
                     restoring.isPresent() || requestedRestores-- > 0,

@@ -30,7 +30,8 @@ public record DataRecord(
         Map<String, String> fingerprints,
         KeyProgress keys,
         Optional<KubernetesVersion> version,
-        Map<String, String> restores) {
+        Map<String, String> restores,
+        RestoreProgress lastRestore) {
     /** The annotation of the cluster CA's Secret that stores the record. That Secret lives as long as the data. */
     public static final String ANNOTATION = "hcp.io/data-record";
 
@@ -59,7 +60,8 @@ public record DataRecord(
                 Map.of(),
                 keys.step() > 0 ? keys : KeyProgress.NONE,
                 Optional.empty(),
-                Map.of());
+                Map.of(),
+                RestoreProgress.NONE);
     }
 
     /** Reads the record from a Secret's annotation. Returns empty if it is missing or damaged. */
@@ -120,11 +122,11 @@ public record DataRecord(
     }
 
     public DataRecord withCounter(long changed) {
-        return new DataRecord(tenantId, changed, encryption, fingerprints, keys, version, restores);
+        return new DataRecord(tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore);
     }
 
     public DataRecord withEncryption(EncryptionState changed) {
-        return new DataRecord(tenantId, counter, changed, fingerprints, keys, version, restores);
+        return new DataRecord(tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore);
     }
 
     /** Returns a copy with a fingerprint for each listed key. A known fingerprint is never replaced. */
@@ -135,22 +137,27 @@ public record DataRecord(
                     .or(() -> fingerprint.apply(key))
                     .ifPresent(value -> listed.put(key, value));
         }
-        return new DataRecord(tenantId, counter, encryption, listed, keys, version, restores);
+        return new DataRecord(tenantId, counter, encryption, listed, keys, version, restores, lastRestore);
     }
 
     public DataRecord withKeys(KeyProgress changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, changed, version, restores);
+        return new DataRecord(tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore);
     }
 
     public DataRecord withVersion(KubernetesVersion changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, Optional.of(changed), restores);
+        return new DataRecord(
+                tenantId, counter, encryption, fingerprints, keys, Optional.of(changed), restores, lastRestore);
     }
 
     /** Returns a copy that also lists these completed restores. */
     public DataRecord withRestores(Map<String, String> more) {
         Map<String, String> all = new TreeMap<>(more);
         all.putAll(restores);
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, all);
+        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, all, lastRestore);
+    }
+
+    public DataRecord withLastRestore(RestoreProgress changed) {
+        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, changed);
     }
 
     /** Returns the record as JSON. */

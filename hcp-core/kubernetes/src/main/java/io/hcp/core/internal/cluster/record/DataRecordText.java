@@ -32,6 +32,8 @@ public final class DataRecordText {
         tree.put("encryptedResources", record.encryption().resources());
         tree.put("fingerprints", new TreeMap<>(record.fingerprints()));
         tree.put("restores", new TreeMap<>(record.restores()));
+        record.lastRestore().unfinished().ifPresent(snapshot -> tree.put("restoring", snapshot));
+        record.lastRestore().completedAt().ifPresent(time -> tree.put("restoredAt", time.toString()));
         return JsonText.write(tree);
     }
 
@@ -52,7 +54,8 @@ public final class DataRecordText {
                             texts(tree, "fingerprints"),
                             new KeyProgress((int) tree.number("rotation"), (int) tree.number("rotationStep")),
                             tree.text("version").map(KubernetesVersion::parse),
-                            texts(tree, "restores")));
+                            texts(tree, "restores"),
+                            new RestoreProgress(tree.text("restoring"), tree.instant("restoredAt"))));
         } catch (InvalidSpecException e) {
             return Optional.empty();
         }

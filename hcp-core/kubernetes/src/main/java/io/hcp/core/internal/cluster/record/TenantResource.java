@@ -66,9 +66,6 @@ public record TenantResource(ClusterObject object) {
      */
     public static final String KEYS_CHANGED_AT = "hcp.io/keys-changed-at";
 
-    /** The annotation with the time of the last restore from a snapshot. */
-    private static final String RESTORED_AT = "hcp.io/restored-at";
-
     /** The annotation that names the final snapshot of a tenant that is being deleted. */
     private static final String LAST_SNAPSHOT = "hcp.io/last-snapshot";
 
@@ -134,20 +131,17 @@ public record TenantResource(ClusterObject object) {
      * @throws HcpException with kind {@code BLOCKED} if the annotation is not a timestamp
      */
     public Optional<Instant> restoredAt() {
-        Optional<Instant> restored = object.instant(METADATA, ANNOTATIONS, RESTORED_AT);
-        object.annotation(RESTORED_AT).filter(text -> restored.isEmpty()).ifPresent(text -> {
-            throw new HcpException(
-                    ErrorKind.BLOCKED,
-                    "cannot determine whether %s was already restored: its annotation %s is not a timestamp: %s"
-                            .formatted(object, RESTORED_AT, text),
-                    "check the tenant's data; if it still has to be restored, create a TenantOperation with a new name");
-        });
+        Optional<Instant> restored = object.instant(METADATA, ANNOTATIONS, RestoreProgress.COMPLETED_AT);
+        object.annotation(RestoreProgress.COMPLETED_AT)
+                .filter(text -> restored.isEmpty())
+                .ifPresent(text -> {
+                    throw new HcpException(
+                            ErrorKind.BLOCKED,
+                            "cannot determine whether %s was already restored: its annotation %s is not a timestamp: %s"
+                                    .formatted(object, RestoreProgress.COMPLETED_AT, text),
+                            "check the tenant's data; if it still has to be restored, create a TenantOperation with a new name");
+                });
         return restored;
-    }
-
-    /** Returns a copy of the object that records a completed restore. */
-    public ClusterObject restored(Instant now) {
-        return with(object, record().asRestored()).with(now.toString(), METADATA, ANNOTATIONS, RESTORED_AT);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.pki.KeyFiles;
 import io.hcp.core.internal.cluster.provisioning.SpecSteps;
+import io.hcp.core.internal.cluster.record.RestoreProgress;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rotation.RotationState;
@@ -127,6 +128,7 @@ public record RestoreSteps(
         TenantRecord fresh = TenantRecord.planned(desired, from);
         if (resource.present().isEmpty()) {
             cache.createTenant(context.lease(), restoring(restoration, fresh, from.isEmpty()));
+            resource.edit(context.lease(), object -> RestoreProgress.begun(object, clock.serverTime()));
             return;
         }
         resource.edit(context.lease(), object -> {
@@ -135,7 +137,7 @@ public record RestoreSteps(
                 throw context.changedMeanwhile();
             }
             return TenantResource.with(
-                    object,
+                    RestoreProgress.begun(object, clock.serverTime()),
                     restoring(
                             restoration,
                             from.isEmpty()
@@ -177,11 +179,7 @@ public record RestoreSteps(
                 data.afterRestore(context.lease(), keys);
                 return replaced;
             });
-            resource.edit(
-                    context.lease(),
-                    object -> new TenantResource(object)
-                            .restored(clock.serverTime())
-                            .withAnnotation(TenantResource.UNCHECKED_CREDENTIALS, "true"));
+            resource.edit(context.lease(), object -> RestoreProgress.completed(object, clock.serverTime()));
             return evidence;
         });
     }

@@ -63,7 +63,9 @@ record KnownDataRecord(
     ClusterObject correct(ClusterObject tenant) {
         return keys.flatMap(present -> newest(tenant)
                         .map(record -> withUnfinishedUpgrade(
-                                withoutOvertakenUpgrade(withState(tenant, record, present), record), record)))
+                                withoutOvertakenUpgrade(
+                                        withState(record.lastRestore().correct(tenant), record, present), record),
+                                record)))
                 .orElse(tenant);
     }
 
