@@ -126,7 +126,6 @@ public record ClusterRotation(
             throw damage;
         });
         OpenAdoption.requireNone(resource, secrets);
-        requireCurrentKeys.accept(secrets);
         TenantRecord tenant = resource.record();
         if (tenant.deleting() || !tenant.bootstrapped() || !secrets.hasAuthorities()) {
             throw new HcpException(
@@ -135,6 +134,7 @@ public record ClusterRotation(
                             + " cannot be rotated: it is being created or deleted, or its CAs are missing",
                     "check its status, and retry once it is ready");
         }
+        requireCurrentKeys.accept(secrets);
         return tenant;
     }
 

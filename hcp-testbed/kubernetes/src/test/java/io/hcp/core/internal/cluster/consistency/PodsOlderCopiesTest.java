@@ -353,4 +353,13 @@ class PodsOlderCopiesTest extends EncryptedPods {
         assertThatThrownBy(this::reconcile).hasMessageContaining("1.37.2");
         assertThat(images()).doesNotContain("etcd:v3.6");
     }
+
+    @Test
+    void rotate_rotatedKeysAreMissing_isBlocked() {
+        rotate(RotatedPods.AT_ONCE);
+        world.destroy(GENERATIONS);
+
+        assertThat(refused(ErrorKind.BLOCKED, () -> rotate(RotatedPods.AT_ONCE)))
+                .startsWith("check its status");
+    }
 }
