@@ -171,8 +171,8 @@ final class TenantFeatures implements ManagedTenant {
                 data,
                 planner);
         var resolver = new SpecResolver(new EgressChoice(b.cluster), new NamespaceIds(b.cluster), b.namespace.random());
-        var rollouts =
-                new RolloutSteps(certificates, etcd, planner.controlPlane(), planner.readiness(), planner.bootstrap());
+        var rollouts = new RolloutSteps(
+                spec, certificates, etcd, planner.controlPlane(), planner.readiness(), planner.bootstrap());
 
         DeletionPlanner deletion = deletion(b, etcd.starter());
         Adopter adopter = adopter(b, resolver, provisioner, deletion);
@@ -196,7 +196,7 @@ final class TenantFeatures implements ManagedTenant {
                         store,
                         nodes),
                 rollouts);
-        UpgradeObserver upgrades = upgrades(b, spec, rollouts);
+        UpgradeObserver upgrades = upgrades(b, rollouts);
         planning =
                 new TenantPlanning(b.resource, b.reader, resolver, provisioner, rotations, upgrades, deletion, adopter);
         rotation = new ClusterRotation(
@@ -263,7 +263,7 @@ final class TenantFeatures implements ManagedTenant {
                 new QuorumRecovery(b.resource, b.workloads, b.status, start, roll, waits));
     }
 
-    private static UpgradeObserver upgrades(TenantBase b, SpecSteps spec, RolloutSteps rollouts) {
+    private static UpgradeObserver upgrades(TenantBase b, RolloutSteps rollouts) {
         var operations = new UpgradeOperations(b.objects);
         var steps = new UpgradeSteps(
                 b.resource,
@@ -277,7 +277,7 @@ final class TenantFeatures implements ManagedTenant {
                 operations,
                 b.resource,
                 new UpgradePreflight(b.cluster.pods(), b.apiServers),
-                new UpgradePlanner(b.resource, steps, spec, rollouts));
+                new UpgradePlanner(b.resource, steps, rollouts));
     }
 
     private static DeletionPlanner deletion(TenantBase b, EtcdStart etcd) {

@@ -1,7 +1,9 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.certificates.CertificateSteps;
 import io.hcp.core.internal.cluster.etcd.EtcdSteps;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 
 /**
@@ -10,6 +12,7 @@ import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
  * match.
  */
 public record RolloutSteps(
+        SpecSteps spec,
         CertificateSteps certificates,
         EtcdSteps etcd,
         ControlPlaneSteps controlPlane,
@@ -40,5 +43,22 @@ public record RolloutSteps(
         }
         plan.add(readiness.awaitReplacement(rollsEtcd).qualified(version), "until no old replica is left");
         plan.add(bootstrap.publish().qualified(version), "the add-ons, and the configuration that kubeadm reads");
+    }
+
+    /**
+     * Lets the next rollout bring the newest render revision that restarts no additional pods.
+     *
+     * @param rollout makes the step's id unique within the plan
+     */
+    public void planNewerRules(ClusterPlanBuilder plan, String rollout, boolean rollsEtcd) {
+        if (plan.observed()
+                .record()
+                .filter(record -> record.renderRevision() < Blueprint.RENDER_REVISION)
+                .isPresent()) {
+            plan.add(
+                    spec.adoptRevision(workload -> rollsEtcd || workload.kind().equals(Kind.DEPLOYMENT))
+                            .qualified(rollout),
+                    "as far as the affected pods restart anyway");
+        }
     }
 }

@@ -21,6 +21,7 @@ import io.hcp.core.internal.spec.AssignedEndpoint;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The plan steps that store the spec and the render revision (the version of the rendering rules) in the tenant's
@@ -117,11 +118,14 @@ public record SpecSteps(
     }
 
     /** Returns the step that moves the tenant to the newest render revision that restarts no additional pods. */
-    public ClusterStep adoptRevision() {
+    private ClusterStep adoptRevision() {
+        return adoptRevision(workload -> drift.isExchanged(workload, cache.get(workload.id())));
+    }
+
+    ClusterStep adoptRevision(Predicate<ClusterObject> restartsAnyway) {
         return ClusterStep.of("adopt newer rules", Duration.ofMillis(100), context -> {
             TenantRecord planned = TenantRecord.planned(context.spec(), Optional.of(context.record()));
-            int next = RenderRevisionUpgrade.next(
-                    planned, context::desired, workload -> drift.isExchanged(workload, cache.get(workload.id())));
+            int next = RenderRevisionUpgrade.next(planned, context::desired, restartsAnyway);
             int revision = Math.max(RenderRevisionUpgrade.least(planned), next);
             context.editRecord(record -> record.withRenderRevision(revision));
             return "revision " + revision;

@@ -124,6 +124,9 @@ public record RotationPlanner(
                     .record()
                     .filter(tenant -> tenant.renderRevision() <= Blueprint.FIRST_VERSIONS_REVISION)
                     .isPresent();
+            if (state.stage() == RotationStage.REQUESTED) {
+                rollouts.planNewerRules(plan, "new trust", state.replaces(RotatedKey.ETCD_AUTHORITY));
+            }
             rollouts.plan(plan, "new trust", state.replaces(RotatedKey.ETCD_AUTHORITY) || hasFirstTemplates);
             boolean pauses = state.needsPublishedKeys(plan.spec());
             plan.add(

@@ -3,9 +3,7 @@ package io.hcp.core.internal.cluster.upgrade;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.Plan;
-import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.provisioning.RolloutSteps;
-import io.hcp.core.internal.cluster.provisioning.SpecSteps;
 import io.hcp.core.internal.cluster.provisioning.VersionChange;
 import io.hcp.core.internal.cluster.provisioning.VersionChange.Position;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -20,7 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Plans the steps of an upgrade, or of its rollback. Sends no request. */
-public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, SpecSteps spec, RolloutSteps rollouts) {
+public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, RolloutSteps rollouts) {
     VersionChange of(PendingUpgrade upgrade, StoredTenant stored) {
         UpgradeState state = upgrade.state();
         Position position = position(state, stored);
@@ -103,10 +101,9 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
         for (KubernetesVersion version : upgrade.versions()) {
             boolean rollsEtcd = plan.spec().dataStore().name().isEmpty() && changesEtcd(plan.version(), version);
             plan.continueAt(version);
-            if (upgrade.isNew() && version.equals(upgrade.state().next()) && hasOlderRules(plan)) {
-                plan.add(
-                        spec.adoptRevision().qualified(version.toString()),
-                        "as far as the affected pods restart anyway");
+            boolean begins = upgrade.isNew() || !upgrade.state().tried();
+            if (begins && version.equals(upgrade.state().next())) {
+                rollouts.planNewerRules(plan, version.toString(), rollsEtcd);
             }
             if (!version.equals(upgrade.state().reached())) {
                 plan.add(
@@ -116,13 +113,6 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
             rollouts.planAfterReplicas(plan, rollsEtcd);
             plan.add(steps.finish().qualified(version.toString()), "every component runs this version");
         }
-    }
-
-    private static boolean hasOlderRules(ClusterPlanBuilder plan) {
-        return plan.observed()
-                .record()
-                .filter(record -> record.renderRevision() < Blueprint.RENDER_REVISION)
-                .isPresent();
     }
 
     private void planStart(ClusterPlanBuilder plan, PendingUpgrade upgrade) {

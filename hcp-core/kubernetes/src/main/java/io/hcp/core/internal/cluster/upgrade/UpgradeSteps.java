@@ -63,7 +63,8 @@ public record UpgradeSteps(
                 }
                 throw e;
             }
-            record(context, UpgradeState::asTried);
+            int revision = context.record().renderRevision();
+            record(context, stored -> stored.asTried().withFormerRevision(revision));
             return "checked for versions " + state.remaining();
         });
     }

@@ -5,9 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.EncryptionProvider;
+import io.hcp.api.model.RotatedKey;
+import io.hcp.api.model.Rotation;
+import io.hcp.api.model.RotationStage;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.render.StartupFiles;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.cluster.EncryptedPods;
 import io.hcp.testbed.cluster.RotatedPods;
@@ -83,5 +89,59 @@ class PodsStartupFilesTest extends EncryptedPods {
                 .extracting(PlanStep::id)
                 .contains("roll control plane")
                 .doesNotContain("share encryption key"));
+    }
+
+    private void createWithMutableFiles() {
+        create(ENCRYPTED);
+        edit(
+                OWN,
+                tenant -> TenantResource.with(
+                        tenant, new TenantResource(tenant).record().withRenderRevision(7)));
+        reconcile();
+        assertThat(hasImmutableFiles()).isFalse();
+    }
+
+    private boolean hasImmutableFiles() {
+        return StartupFiles.mountedBy(new DeploymentView(object("Deployment acme")).template())
+                .isPresent();
+    }
+
+    @Test
+    void rotation_tenantWithMutableFiles_getsImmutableOnesWithItsFirstRollout() {
+        createWithMutableFiles();
+        long templates = object("Deployment acme").generation();
+        ClusterObject member = object("Pod acme-etcd-0");
+
+        rotate(Rotation.builder()
+                .addKey(RotatedKey.ENCRYPTION_KEYS)
+                .pauseAt(RotationStage.DISTRIBUTED)
+                .build());
+
+        assertThat(hasImmutableFiles()).isTrue();
+        assertThat(object("Deployment acme").generation()).isEqualTo(templates + 1);
+        assertThat(object(member.id()).uid()).isEqualTo(member.uid());
+        assertIsWhole();
+    }
+
+    @Test
+    void requestedUpgrade_tenantWithMutableFiles_getsImmutableOnes() {
+        createWithMutableFiles();
+
+        upgrade("1.36.3");
+
+        assertThat(hasImmutableFiles()).isTrue();
+        assertIsWhole();
+    }
+
+    @Test
+    void requestedUpgrade_rolledBack_keepsTheReplicaWithMutableFiles() {
+        createWithMutableFiles();
+        List<String> running = podUids();
+        world.breakPods(pod -> new PodView(pod).isReplica() && new PodView(pod).mentions("v1.36.3"));
+
+        assertThatThrownBy(() -> upgrade("1.36.3")).hasMessageContaining("rolled back");
+
+        assertThat(hasImmutableFiles()).isFalse();
+        assertThat(podUids()).containsAll(running);
     }
 }
