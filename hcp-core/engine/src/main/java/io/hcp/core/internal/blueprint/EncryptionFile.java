@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
@@ -17,6 +18,9 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 public final class EncryptionFile {
     /** The file name. */
     public static final String NAME = "encryption.yaml";
+
+    /** The provider that does not encrypt. */
+    public static final String IDENTITY = "identity";
 
     private EncryptionFile() {}
 
@@ -39,7 +43,7 @@ public final class EncryptionFile {
                 || !(providers.get(0) instanceof Map<?, ?> provider)) {
             throw damaged();
         }
-        if (provider.containsKey("identity")) {
+        if (provider.containsKey(IDENTITY)) {
             return Optional.empty();
         }
         EncryptionAtRest.Builder writer = EncryptionAtRest.builder()
@@ -54,6 +58,42 @@ public final class EncryptionFile {
                 .findFirst()
                 .map(known -> writer.provider(known).build())
                 .orElseThrow(EncryptionFile::damaged));
+    }
+
+    /**
+     * Returns the names of the keys that the API server uses for a resource, and {@link #IDENTITY} for no encryption.
+     * The first one applies to writes. A key whose secret was not filled in is left out.
+     *
+     * @throws InvalidSpecException if the file is not YAML
+     */
+    public static List<String> keysFor(String text, String resource) {
+        return items(read(text), "resources")
+                .filter(entry -> EncryptedResource.isCovered(
+                        resource, items(entry, "resources").map(String::valueOf).toList()))
+                .findFirst()
+                .map(entry -> items(entry, "providers")
+                        .flatMap(EncryptionFile::keyNames)
+                        .toList())
+                .orElse(List.of(IDENTITY));
+    }
+
+    private static Stream<String> keyNames(Object provider) {
+        if (!(provider instanceof Map<?, ?> types) || types.containsKey(IDENTITY)) {
+            return Stream.of(IDENTITY);
+        }
+        return types.values().stream()
+                .flatMap(settings -> Stream.concat(Stream.of(settings), items(settings, "keys")))
+                .flatMap(key -> key instanceof Map<?, ?> fields
+                                && fields.get("name") instanceof String name
+                                && !ConfigFile.place(name).equals(fields.get("secret"))
+                        ? Stream.of(name)
+                        : Stream.empty());
+    }
+
+    private static Stream<?> items(@Nullable Object node, String field) {
+        return node instanceof Map<?, ?> fields && fields.get(field) instanceof List<?> items
+                ? items.stream()
+                : Stream.empty();
     }
 
     private static @Nullable Object read(String text) {

@@ -3,12 +3,15 @@ package io.hcp.core.internal.cluster.consistency;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Component;
+import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.core.internal.blueprint.EncryptionFile;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.Drift;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
+import io.hcp.core.internal.cluster.render.KmsContainer;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.SecretOwners;
@@ -24,8 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Checks each new pod template of the replicas before it is written. The planners should never ask for one that fails
@@ -33,8 +34,6 @@ import java.util.regex.Pattern;
  */
 public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectCache cache, TenantWorkloads workloads)
         implements WriteGuard {
-    private static final Pattern PROVIDER =
-            Pattern.compile("(?m)^[\\s-]*\"?(identity|kms|secretbox|aesgcm|aescbc)\"?:");
     private static final String CONFIG = ContainerFiles.key("config/" + EncryptionFile.NAME);
 
     @Override
@@ -71,53 +70,48 @@ public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectC
     }
 
     private void requireEncryption(TenantRecord tenant, PodView template, Optional<ClusterObject> live) {
-        if (tenant.encryption().resources().isEmpty()) {
+        Optional<EncryptionAtRest> desired = tenant.spec().kubernetes().encryptionAtRest();
+        EncryptionState needed = tenant.encryption().with(desired);
+        if (needed.resources().isEmpty()) {
             return;
         }
-        String config = cache.secrets().encryptionConfig(template).orElse("");
-        List<String> missing = tenant.encryption().keys().stream()
-                .filter(key -> !Pattern.compile("name: \"?" + Pattern.quote(key) + "\\b")
-                        .matcher(config)
-                        .find())
-                .toList();
-        if (!missing.isEmpty()) {
-            throw violation("would lack the encryption keys " + String.join(", ", missing));
+        if (needed.usesKms() && !template.runs(KmsContainer.NAME)) {
+            throw violation("would lack the KMS plugin");
         }
-        // When encryption is turned on, one rollout only distributes the key.
-        if (asksForEncryption(tenant)
-                && !encrypts(config)
-                && workloads.lastTemplate(live).map(this::mayEncrypt).orElse(true)) {
-            throw violation("would store objects unencrypted");
-        }
+        ReplicaEncryption next =
+                new ReplicaEncryption(cache.secrets().encryptionConfig(template).orElse(""));
+        refuse(next.missingKeys(needed));
+        refuse(next.plaintext(
+                desired,
+                resource -> workloads
+                        .lastTemplate(live)
+                        .map(last -> mayEncrypt(last, resource))
+                        .orElse(true)));
     }
 
     /** Replicas of earlier render revisions mount this Secret, and read it again when they restart. */
     private void requireStillEncrypted(StepContext context, ClusterObject secret) {
-        boolean encrypted = cache.get(Kind.DEPLOYMENT, names.controlPlane())
-                .filter(live -> mayEncrypt(new DeploymentView(live).template()))
-                .isPresent();
-        String next = new String(
-                Base64.getDecoder().decode(secret.text("data", CONFIG).orElse("")), StandardCharsets.UTF_8);
-        if (encrypted && !encrypts(next) && asksForEncryption(context.record())) {
-            throw violation("would store objects unencrypted");
-        }
+        ReplicaEncryption next = new ReplicaEncryption(new String(
+                Base64.getDecoder().decode(secret.text("data", CONFIG).orElse("")), StandardCharsets.UTF_8));
+        cache.get(Kind.DEPLOYMENT, names.controlPlane())
+                .map(live -> new DeploymentView(live).template())
+                .filter(live -> live.mentions(EncryptionFile.NAME))
+                .ifPresent(live -> refuse(next.plaintext(
+                        context.spec().kubernetes().encryptionAtRest(), resource -> mayEncrypt(live, resource))));
     }
 
     /** Also true if the template's config is lost. */
-    private boolean mayEncrypt(PodView template) {
+    private boolean mayEncrypt(PodView template, String resource) {
         return cache.secrets()
                 .encryptionConfig(template)
-                .map(ReplicaInvariants::encrypts)
+                .map(config -> new ReplicaEncryption(config).encrypts(resource))
                 .orElseGet(() -> template.mentions(EncryptionFile.NAME));
     }
 
-    private static boolean asksForEncryption(TenantRecord tenant) {
-        return tenant.spec().kubernetes().encryptionAtRest().isPresent();
-    }
-
-    private static boolean encrypts(String config) {
-        Matcher first = PROVIDER.matcher(config);
-        return first.find() && !first.group(1).equals("identity");
+    private void refuse(Optional<String> problem) {
+        if (problem.isPresent()) {
+            throw violation(problem.get());
+        }
     }
 
     /** The engine plans again after this error, which helps if a Secret was changed after planning. */

@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.render.ImageTrialObject;
+import io.hcp.core.internal.cluster.render.KmsContainer;
 import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
@@ -108,7 +109,7 @@ public record ControlPlaneSteps(
         boolean changesPlugin = observed.record()
                         .filter(record -> record.encryption().usesKms())
                         .isPresent()
-                && observed.changesContainer(deployment, "kms-plugin");
+                && observed.changesContainer(deployment, KmsContainer.NAME);
         return observed.reasonToRoll(deployment)
                 + (changesPlugin
                         ? ". Warning: the new KMS plugin must decrypt what the old one encrypted; to move to another key, go through a local key first"

@@ -12,8 +12,8 @@ import io.hcp.core.internal.spec.ClusterDefaults;
 import java.util.Optional;
 
 /** Renders the KMS plugin's sidecar in the API server's pod. */
-record KmsContainer(KmsPlugin plugin) {
-    static final String NAME = "kms-plugin";
+public record KmsContainer(KmsPlugin plugin) {
+    public static final String NAME = "kms-plugin";
 
     private static final String VOLUME = "kms-socket";
 

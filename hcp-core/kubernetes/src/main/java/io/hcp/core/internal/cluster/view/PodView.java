@@ -97,8 +97,12 @@ public record PodView(ClusterObject object) {
     }
 
     public boolean runs(Component component) {
+        return runs(component.binaryName());
+    }
+
+    public boolean runs(String containerName) {
         return longRunningContainers().stream()
-                .anyMatch(container -> container.name().equals(component.binaryName()));
+                .anyMatch(container -> container.name().equals(containerName));
     }
 
     public Set<String> images() {
