@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.upgrade;
 
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.Plan;
@@ -21,8 +22,8 @@ import java.util.stream.Collectors;
 public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, RolloutSteps rollouts) {
     VersionChange of(PendingUpgrade upgrade, StoredTenant stored) {
         UpgradeState state = upgrade.state();
-        Position position = position(state, stored);
         List<Obstacle> blockers = upgrade.findings().blockers();
+        Position position = position(state, stored, blockers);
         if (state.isRollingBack()) {
             return new VersionChange(
                     state.reached(),
@@ -68,12 +69,14 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
                 .isPresent();
     }
 
-    private static Position position(UpgradeState state, StoredTenant stored) {
+    private static Position position(UpgradeState state, StoredTenant stored, List<Obstacle> blockers) {
         boolean hasNewReplicas = stored.record()
                 .flatMap(TenantRecord::servedVersion)
                 .filter(served -> served.compareTo(state.reached()) > 0)
                 .isPresent();
-        if (isRevoking(stored) && !hasNewReplicas) {
+        // Replicas that do not answer the preflight checks may need the rest of the plan, such as new certificates.
+        boolean needsRepair = blockers.stream().anyMatch(blocker -> blocker.kind() == ErrorKind.TENANT_API);
+        if ((isRevoking(stored) || needsRepair) && !hasNewReplicas) {
             return Position.LAST;
         }
         boolean runs = stored.deployment().isPresent()

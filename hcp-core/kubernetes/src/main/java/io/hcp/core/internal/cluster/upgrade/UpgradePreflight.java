@@ -98,10 +98,10 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
                     List.of(), List.of("kubelets and removed APIs were not checked, because no replica is ready"));
         }
         TenantConnection api = apiServers.connect(pods.get(0).name());
-        Optional<Obstacle> skew = kubelets(api, version);
+        Optional<Obstacle> skew = kubeletsOrFailure(api, version);
         if (skew.isPresent() && !spec.lifecycle().ignoreKubeletSkew()) {
             return Findings.blocking(new Obstacle(
-                    ErrorKind.BLOCKED,
+                    skew.get().kind(),
                     skew.get().problem(),
                     skew.get().remedy() + "; or set spec.lifecycle.ignoreKubeletSkew"));
         }
@@ -126,6 +126,22 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
                 .sorted(Comparator.comparing(DeprecatedApi::path))
                 .map(used -> removed(api, used))
                 .toList();
+    }
+
+    /** Returns a blocker of kind {@code TENANT_API} if the replica does not answer. */
+    private static Optional<Obstacle> kubeletsOrFailure(TenantConnection api, KubernetesVersion version) {
+        try {
+            return kubelets(api, version);
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.TENANT_API) {
+                throw e;
+            }
+            return Optional.of(new Obstacle(
+                    e.kind(),
+                    "the kubelets could not be checked for Kubernetes %s: %s"
+                            .formatted(version.minorVersion(), e.problem()),
+                    "reconcile the tenant again"));
+        }
     }
 
     private static Optional<Obstacle> kubelets(TenantConnection api, KubernetesVersion version) {

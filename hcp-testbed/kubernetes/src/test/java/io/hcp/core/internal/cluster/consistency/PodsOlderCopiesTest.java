@@ -362,4 +362,21 @@ class PodsOlderCopiesTest extends EncryptedPods {
         assertThat(refused(ErrorKind.BLOCKED, () -> rotate(RotatedPods.AT_ONCE)))
                 .startsWith("check its status");
     }
+
+    @Test
+    @Tag("remedy")
+    void reconcile_mountedSecretIsOlderAndTheSpecHasANewMinor_repairsItBeforeTheUpgrade() {
+        ClusterObject mounted = object("Secret acme-apiserver");
+        rotate(Rotation.revoking());
+        replace(List.of(mounted));
+        setVersion("1.36.3");
+
+        assertThat(refused(ErrorKind.TENANT_API, this::reconcile)).startsWith("reconcile the tenant again");
+        assertThat(trusted()).containsExactly("CN=kubernetes-2");
+        assertThat(images()).contains("kube-apiserver:v1.35.4");
+
+        reconcile();
+        assertThat(images()).contains("kube-apiserver:v1.36.3");
+        assertIsWhole();
+    }
 }
