@@ -96,4 +96,12 @@ class FoundCombinationsTest {
                 .contains("KUBECTL_RESTORE", "OLDER_COPY TenantControlPlane")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    void confirmedAdoption_deleted_isCreatedAgainFromGit() {
+        assertThat(
+                        run(
+                                "11307,ADOPTED,SNAPSHOT,ADOPTION:3771:0,CHANGE_FEATURE:9362:20000,KUBECTL_DELETE_TENANT:5223:1000"))
+                .contains("confirm the adoption", "KUBECTL_DELETE_TENANT");
+    }
 }

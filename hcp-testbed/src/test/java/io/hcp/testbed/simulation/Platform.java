@@ -35,7 +35,7 @@ final class Platform {
         this.world = world;
         this.kind = history.store();
         TenantControlPlane spec = (kind == History.Store.ADOPTED
-                        ? KamajiWorld.ACME
+                        ? KamajiWorld.ACME.withTenantId(KamajiWorld.SCHEMA)
                         : SharingWorld.tenant(NAME, Model.ID))
                 .withLifecycle(
                         l -> l.deletionPolicy(history.policy()).snapshotRecipient(SnapshotFiles.KEY.recipient()));
@@ -51,7 +51,10 @@ final class Platform {
 
     /** Returns the spec with which the tenant can be adopted. */
     TenantControlPlane ofKamaji() {
-        return KamajiWorld.ACME.withDataStore(d -> d.name(STORE)).withLifecycle(tenant.lifecycle());
+        return KamajiWorld.ACME
+                .withTenantId(KamajiWorld.SCHEMA)
+                .withDataStore(d -> d.name(STORE))
+                .withLifecycle(tenant.lifecycle());
     }
 
     TenantControlPlane neighbour() {
