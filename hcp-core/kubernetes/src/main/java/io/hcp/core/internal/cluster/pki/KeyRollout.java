@@ -4,6 +4,7 @@ import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionFile;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.Optional;
@@ -24,20 +25,21 @@ public final class KeyRollout {
      *     the desired settings
      */
     public static Optional<TenantControlPlane> first(
-            TenantControlPlane desired, Optional<PodView> live, TenantSecrets secrets) {
+            TenantControlPlane desired, EncryptionState keys, Optional<PodView> live, TenantSecrets secrets) {
         Optional<EncryptionAtRest> next = desired.kubernetes().encryptionAtRest();
         if (next.isEmpty() || live.isEmpty()) {
             return Optional.empty();
         }
         Optional<String> config = secrets.encryptionConfig(live.get());
-        if (config.isEmpty() && live.get().mentions(EncryptionFile.NAME)) {
-            return Optional.empty(); // The config is lost. Taking that for "not encrypted" would store plaintext.
-        }
+        boolean isLost = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
         Optional<EncryptionAtRest> now;
         try {
-            now = config.flatMap(EncryptionFile::writing);
+            now = (isLost ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
+        }
+        if (isLost && now.filter(writer -> canStandIn(writer, next.get(), keys)).isEmpty()) {
+            return Optional.empty();
         }
         return EncryptionFile.isSame(now, next)
                 ? Optional.empty()
@@ -49,6 +51,17 @@ public final class KeyRollout {
      * result keeps the current encryption settings in its spec, but already lists the new key in its encryption state.
      */
     public static TenantRecord first(TenantRecord tenant, Optional<PodView> live, TenantSecrets secrets) {
-        return first(tenant.spec(), live, secrets).map(tenant::withSpec).orElse(tenant);
+        return first(tenant.spec(), tenant.encryption(), live, secrets)
+                .map(tenant::withSpec)
+                .orElse(tenant);
+    }
+
+    /**
+     * The other copy of a lost config may come from a backup. So it counts only if its key is still in use, and it
+     * leaves no resource unencrypted.
+     */
+    private static boolean canStandIn(EncryptionAtRest writer, EncryptionAtRest desired, EncryptionState keys) {
+        return keys.keys().contains(keys.keyFor(writer))
+                && EncryptionState.resourcesOf(writer).containsAll(EncryptionState.resourcesOf(desired));
     }
 }

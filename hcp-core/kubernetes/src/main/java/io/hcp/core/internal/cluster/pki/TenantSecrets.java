@@ -215,8 +215,13 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
         String file = "config/" + EncryptionFile.NAME;
         return StartupFiles.mountedBy(template)
                 .map(secret -> text(secret, StartupFiles.key(Component.KUBE_APISERVER, file)))
-                .orElseGet(() -> text(names.files(Component.KUBE_APISERVER), ContainerFiles.key(file)))
+                .orElseGet(this::latestEncryptionConfig)
                 .filter(any -> template.mentions(file));
+    }
+
+    /** Returns the encryption config that was written last, which no replica may have yet. The result contains keys. */
+    Optional<String> latestEncryptionConfig() {
+        return text(names.files(Component.KUBE_APISERVER), ContainerFiles.key("config/" + EncryptionFile.NAME));
     }
 
     private Optional<Location> location(String path) {

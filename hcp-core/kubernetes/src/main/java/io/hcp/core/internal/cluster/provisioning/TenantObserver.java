@@ -4,6 +4,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.progress.StepState;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
@@ -125,6 +126,7 @@ public record TenantObserver(
                 && stored.secrets().hasAuthorities()
                 && KeyRollout.first(
                                 desired,
+                                stored.record().map(TenantRecord::encryption).orElse(EncryptionState.NONE),
                                 workloads.lastTemplate(stored.deployment().map(DeploymentView::object)),
                                 stored.secrets())
                         .isPresent();

@@ -91,6 +91,17 @@ class PodsStartupFilesTest extends EncryptedPods {
                 .doesNotContain("share encryption key"));
     }
 
+    @Test
+    void apply_otherProviderWhileTheSecretIsMissing_sharesTheKeyFirst() {
+        create(ENCRYPTED);
+        startupSecrets().forEach(secret -> world.destroy(secret.id()));
+        StartedReplicas started = new StartedReplicas(world);
+
+        apply(OTHER_PROVIDER);
+
+        assertThat(started.all()).containsExactly("secretbox", "secretbox", "aesgcm", "aesgcm");
+    }
+
     private void createWithMutableFiles() {
         create(ENCRYPTED);
         edit(
