@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.plan.Drift;
 import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.record.RestoreProgress;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
@@ -263,7 +264,11 @@ public record DataCheck(
                                         restored.map(DataRecord::counter).orElse(0L))
                                 + 1)
                         .withRestores(restored.map(DataRecord::restores).orElse(Map.of())));
-        records.newest().ifPresent(copy::write);
+        // The data is complete, so its copy must never ask for another restore.
+        records.newest()
+                .map(record -> record.withLastRestore(new RestoreProgress(
+                        Optional.empty(), record.lastRestore().completedAt())))
+                .ifPresent(copy::write);
         published.set(records.newest().map(DataRecord::counter));
     }
 

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param keys how far the rotations of CAs and keys have come
  * @param version the newest Kubernetes version that has run and was not rolled back; empty if it is unknown
  * @param restores when each requested restore completed, by the key of its TenantOperation
+ * @param lastRestore whether a restore is unfinished, and when the last one completed
  */
 public record DataRecord(
         String tenantId,

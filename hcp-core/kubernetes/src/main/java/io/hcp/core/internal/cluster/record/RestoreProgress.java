@@ -24,8 +24,18 @@ public record RestoreProgress(Optional<String> unfinished, Optional<Instant> com
      */
     private static final String BEGUN_AT = "hcp.io/restore-begun-at";
 
-    /** Returns the state that a custom resource shows. */
-    public static RestoreProgress of(TenantResource tenant) {
+    /**
+     * Returns the state to record for a corrected custom resource. A restore without a start time is left out: it may
+     * come from an older copy, and must then end with that copy.
+     */
+    public RestoreProgress following(TenantResource tenant) {
+        RestoreProgress stated = of(tenant);
+        return stated.unfinished.isPresent() && time(tenant.object(), BEGUN_AT).isEmpty()
+                ? new RestoreProgress(unfinished, stated.completedAt)
+                : stated;
+    }
+
+    private static RestoreProgress of(TenantResource tenant) {
         return new RestoreProgress(
                 tenant.recordAnnotation().flatMap(RecordAnnotation::restoring), time(tenant.object(), COMPLETED_AT));
     }
@@ -41,9 +51,11 @@ public record RestoreProgress(Optional<String> unfinished, Optional<Instant> com
                 .map(last -> last.plusMillis(1))
                 .filter(now::isBefore)
                 .orElse(now);
-        return withUnfinished(tenant, Optional.empty())
-                .withAnnotation(BEGUN_AT, null)
-                .withAnnotation(COMPLETED_AT, end.toString())
+        return withCompletedAt(withUnfinished(tenant, Optional.empty()).withAnnotation(BEGUN_AT, null), end);
+    }
+
+    private static ClusterObject withCompletedAt(ClusterObject tenant, Instant end) {
+        return tenant.withAnnotation(COMPLETED_AT, end.toString())
                 .withAnnotation(TenantResource.UNCHECKED_CREDENTIALS, "true");
     }
 
@@ -66,7 +78,7 @@ public record RestoreProgress(Optional<String> unfinished, Optional<Instant> com
     private static ClusterObject withCompletion(ClusterObject tenant, Instant end) {
         return time(tenant, BEGUN_AT).filter(begin -> !begin.isAfter(end)).isPresent()
                 ? completed(tenant, end)
-                : tenant.withAnnotation(COMPLETED_AT, end.toString());
+                : withCompletedAt(tenant, end);
     }
 
     /** Returns whether a restore has completed since {@code other}. */

@@ -111,6 +111,7 @@ public record RestoreSteps(
     private void lowerVersion(StepContext context, Restoration restoration) {
         TenantControlPlane former = context.plannedSpec();
         if (resource.present().isPresent()) {
+            resource.edit(context.lease(), object -> RestoreProgress.begun(object, clock.serverTime()));
             resource.editRecord(
                     context.lease(),
                     tenant -> tenant.withSpec(former)

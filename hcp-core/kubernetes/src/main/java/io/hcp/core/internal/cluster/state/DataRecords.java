@@ -9,7 +9,6 @@ import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.KeyProgress;
-import io.hcp.core.internal.cluster.record.RestoreProgress;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -124,7 +123,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                     KeyProgress present = KeyProgress.of(secrets.rotationText());
                     KeyProgress needed = neededKeys(known, secrets);
                     DataRecord next = known.withEncryption(state.encryption())
-                            .withLastRestore(RestoreProgress.of(tenant))
+                            .withLastRestore(known.lastRestore().following(tenant))
                             .withKeys(present.isAfter(needed) ? present : needed);
                     return RunningVersion.committed(tenant)
                             .filter(version -> state.restoring().isEmpty() && !known.needsNewerThan(version))

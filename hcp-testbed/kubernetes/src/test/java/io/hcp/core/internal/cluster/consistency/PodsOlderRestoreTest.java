@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.plan.PlanStep;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -86,5 +87,31 @@ class PodsOlderRestoreTest extends EncryptedPods {
                                 "hcp.io/restored-at", world.time().instant().toString()));
 
         with(hcp -> assertThat(hcp.plan("acme").obstacles()).isEmpty());
+    }
+
+    @Test
+    void reconcile_copyFromARestoreOfAnEarlierLibrary_isBlockedOnlyUntilTheCurrentOneIsBack() {
+        create(ACME);
+        ClusterObject current = object(OWN);
+        replaceWith(TenantResource.with(
+                current, new TenantResource(current).record().asRestoring("earlier")));
+        refused(ErrorKind.BLOCKED, this::reconcile);
+
+        replaceWith(current);
+        reconcile();
+
+        assertIsWhole();
+    }
+
+    @Test
+    void reconcile_copyFromBeforeACompletedRestore_checksTheRestoredCredentials() {
+        create(ACME);
+        ClusterObject before = object(OWN);
+        restore("acme", snapshot());
+
+        edit(OWN, live -> before.with(live.resourceVersion().orElseThrow(), "metadata", "resourceVersion"));
+
+        with(hcp ->
+                assertThat(hcp.plan("acme").steps()).extracting(PlanStep::id).contains("bind first roles"));
     }
 }
