@@ -4,7 +4,6 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.form.ClusterObject;
-import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.DataRecord;
@@ -12,12 +11,9 @@ import io.hcp.core.internal.cluster.record.KeyProgress;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
-import io.hcp.core.internal.cluster.render.SecretObjects;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.pki.Authority;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -50,27 +46,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
         cache.caSecret()
                 .flatMap(DataRecord::on)
                 .filter(record -> record.counter() > 1 && newest().equals(Optional.of(record)))
-                .ifPresent(record -> copyToNewSecret(lease, record));
-    }
-
-    /**
-     * A restored backup overwrites the Secrets that it contains, but not one with a new name. The datastore's copy is
-     * not enough: etcd may be down, and it rejects a client whose CA was withdrawn.
-     */
-    private void copyToNewSecret(Lease lease, DataRecord record) {
-        TenantNames names = cache.secrets().names();
-        String name = names.recordCopy(record.counter());
-        if (cache.secrets().secrets().containsKey(name)) {
-            return;
-        }
-        List<ClusterObject> earlier = cache.secrets().recordCopies();
-        SecretObjects renderer = new SecretObjects(new ObjectMetadata(names, Optional.empty()));
-        cache.createIfAbsent(
-                lease,
-                Models.tree(renderer.recordCopy(record.counter()))
-                        .withAnnotation(DataRecord.ANNOTATION, record.text()));
-        earlier.forEach(copy -> cache.delete(lease, copy));
-        cache.readSecrets();
+                .ifPresent(record -> new RecordSecret(cache).update(lease, record));
     }
 
     /** Returns the cluster CA's Secret with an up-to-date record, for a caller that updates this Secret anyway. */

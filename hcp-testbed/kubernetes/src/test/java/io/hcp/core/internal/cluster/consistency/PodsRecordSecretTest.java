@@ -1,0 +1,57 @@
+package io.hcp.core.internal.cluster.consistency;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.testbed.cluster.EncryptedPods;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The Secret with a copy of the data record is refused, damaged, or all that is left of the tenant. */
+@Tag("data-safety")
+class PodsRecordSecretTest extends EncryptedPods {
+    private static final String PREFIX = "Secret acme.record-";
+
+    @BeforeEach
+    void createTenant() {
+        create(ENCRYPTED);
+    }
+
+    private List<String> copies() {
+        return world.objects().keySet().stream()
+                .filter(id -> id.startsWith(PREFIX))
+                .toList();
+    }
+
+    @Test
+    void upgrade_quotaRefusesTheSecret_finishes() {
+        world.admit(
+                written -> {
+                    if (written.id().startsWith(PREFIX)) {
+                        throw new HcpException(ErrorKind.BLOCKED, "exceeded quota", "raise it");
+                    }
+                    return written;
+                },
+                false);
+
+        upgrade("1.36.3");
+
+        assertThat(copies()).isEmpty();
+        assertIsWhole();
+    }
+
+    @Test
+    void reconcile_annotationLost_repairsIt() {
+        upgrade("1.36.3");
+        String copy = copies().get(0);
+        edit(copy, secret -> secret.withAnnotation(DataRecord.ANNOTATION, null));
+
+        reconcile();
+
+        assertThat(DataRecord.on(object(copy))).isPresent().isEqualTo(DataRecord.on(object("Secret acme-ca")));
+    }
+}
