@@ -89,6 +89,11 @@ public record EncryptionState(List<String> keys, List<String> resources) {
         return keys.stream().mapToInt(EncryptionState::number).max().orElse(0);
     }
 
+    /** Returns whether a rotation has added a key. */
+    public boolean isRotated() {
+        return newestNumber() > 1;
+    }
+
     /** Returns a copy without the stored keys whose number is lower than {@code first}. */
     public EncryptionState since(int first) {
         return new EncryptionState(

@@ -9,6 +9,7 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.deletion.DeletionSteps;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.KeyFiles;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
@@ -165,6 +166,7 @@ public record RestorePlanner(
                                 .tenantId()
                                 .equals(head.tenant().spec().tenantId())))
                 .ifPresent(record -> restoration.requireFits(record, keys(record, head)));
+        requireNoLeftRecord(stored, head);
         requireGenerations(stored.secrets(), head);
         TenantControlPlane spec = restoration.targetSpec(
                 reader.names().tenant(), known.map(record -> withoutUpgrade(record, stored, head)));
@@ -201,7 +203,7 @@ public record RestorePlanner(
      */
     private SortedMap<String, Octets> keys(TenantRecord record, SnapshotHead head) {
         TenantSecrets secrets = reader.cache().readSecrets();
-        if (!secrets.isRotated()) {
+        if (!secrets.isRotated() && !record.encryption().isRotated()) {
             return secrets.files(record.encryption().storedKeys());
         }
         SortedMap<String, Octets> files = new TreeMap<>(head.secrets());
@@ -229,7 +231,27 @@ public record RestorePlanner(
                     "Secret %s is missing, and snapshot %s was taken before rotation %d changed the keys"
                             .formatted(secrets.names().generations(), head.id(), needed.rotation()),
                     "restore the Secret from a backup, or use a later snapshot. "
-                            + DataRecords.howToAccept(secrets.names()));
+                            + (secrets.clusterAuthority().isPresent()
+                                    ? DataRecords.howToAccept(secrets.names())
+                                    : "Otherwise restore the snapshot under another name"));
+        }
+    }
+
+    /** Throws if only the data record is left of the tenant. It may need keys or a version that the snapshot lacks. */
+    private static void requireNoLeftRecord(StoredTenant stored, SnapshotHead head) {
+        if (stored.resource().isPresent() || stored.secrets().clusterAuthority().isPresent()) {
+            return;
+        }
+        for (ClusterObject copy : stored.secrets().recordCopies()) {
+            if (DataRecord.on(copy)
+                    .map(DataRecord::tenantId)
+                    .equals(head.tenant().spec().tenantId())) {
+                throw new HcpException(
+                        ErrorKind.BLOCKED,
+                        "%s records rotations or upgrades that snapshot %s may lack".formatted(copy.id(), head.id()),
+                        "restore the TenantControlPlane and its other Secrets from a backup. To continue with the keys of the snapshot, even if they were revoked since: kubectl delete secret "
+                                + copy.name());
+            }
         }
     }
 }

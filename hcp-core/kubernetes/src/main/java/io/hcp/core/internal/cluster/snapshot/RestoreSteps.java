@@ -60,7 +60,11 @@ public record RestoreSteps(
         return ClusterStep.of("mark restore", Duration.ofMillis(100), context -> {
             Lease lease = context.lease();
             kms.reset(lease); // The snapshot may contain unencrypted objects.
-            if (cache.secrets().isRotated()) {
+            if (cache.secrets().isRotated()
+                    || context.plan()
+                            .from()
+                            .filter(from -> from.encryption().isRotated())
+                            .isPresent()) {
                 encryptionKeys.importMissing(
                         lease,
                         restoration.head().tenant().encryption().storedKeys(),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Rotation;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -113,5 +114,22 @@ class PodsOlderRestoreTest extends EncryptedPods {
 
         with(hcp ->
                 assertThat(hcp.plan("acme").steps()).extracting(PlanStep::id).contains("bind first roles"));
+    }
+
+    @Test
+    @Tag("remedy")
+    void restore_userAcceptsTheKeysOfAnOlderSnapshot_readsWithTheWithdrawnKey() {
+        create(ENCRYPTED);
+        SnapshotFile snapshot = snapshot();
+        rotate(Rotation.revoking());
+        world.destroy("Secret acme.generations");
+
+        String annotation =
+                told(refused(ErrorKind.BLOCKED, () -> restore("acme", snapshot)), "secret acme-ca (\\S+)-$");
+        edit("Secret acme-ca", secret -> secret.withAnnotation(annotation, null));
+        restore("acme", snapshot);
+
+        assertThat(encryptionKeys()).containsExactly("secretbox-2", "secretbox-1");
+        assertIsWhole();
     }
 }

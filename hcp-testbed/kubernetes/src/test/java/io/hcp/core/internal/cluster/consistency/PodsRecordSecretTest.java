@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Rotation;
+import io.hcp.core.SnapshotFile;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.testbed.cluster.EncryptedPods;
+import io.hcp.testbed.fake.UnderWorld;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,5 +57,22 @@ class PodsRecordSecretTest extends EncryptedPods {
         reconcile();
 
         assertThat(DataRecord.on(object(copy))).isPresent().isEqualTo(DataRecord.on(object("Secret acme-ca")));
+    }
+
+    @Test
+    @Tag("remedy")
+    void restore_nothingElseIsLeft_isBlockedUntilTheUserDeletesIt() {
+        SnapshotFile snapshot = snapshot();
+        rotate(Rotation.revoking());
+        ClusterObject copy = object(copies().get(0));
+        world = new UnderWorld();
+        bringBack(copy);
+
+        String remedy = refused(ErrorKind.BLOCKED, () -> restore("acme", snapshot));
+        assertThat(world.objects()).doesNotContainKey(OWN);
+
+        world.destroy("Secret " + told(remedy, "delete secret (\\S+)$"));
+        restore("acme", snapshot);
+        assertIsWhole();
     }
 }
