@@ -104,4 +104,11 @@ class FoundCombinationsTest {
                                 "11307,ADOPTED,SNAPSHOT,ADOPTION:3771:0,CHANGE_FEATURE:9362:20000,KUBECTL_DELETE_TENANT:5223:1000"))
                 .contains("confirm the adoption", "KUBECTL_DELETE_TENANT");
     }
+
+    @Test
+    @Tag("remedy")
+    void olderStatus_fromBeforeMembersWereAdded_namesARemedyThatKeepsAllData() {
+        assertThat(run("12448,ONE_MEMBER,RETAIN,APPLY:3498:20000,OLDER_COPY:3882:0"))
+                .contains("three members", "remedy: register the claims");
+    }
 }

@@ -64,6 +64,7 @@ final class Model {
     private int requestedRestores;
     private int deletions;
     private boolean mayHaveLostData;
+    private boolean hadOlderCopy;
     /** The policies that the tenant has had since its deletion began. */
     private final Set<String> policies = new TreeSet<>();
 
@@ -106,7 +107,12 @@ final class Model {
                 || tenant().flatMap(AdoptionStage::of).isPresent();
     }
 
+    boolean hadOlderCopy() {
+        return hadOlderCopy;
+    }
+
     void olderCopyRestored() {
+        hadOlderCopy = true;
         keys.olderCopyRestored();
         // The copy may have the marker of a restore that has ended since, or lack that of an unfinished one.
         marker = restoreMarker();

@@ -72,6 +72,10 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             administrator.adoptVolumes(model.tenant().orElseThrow());
             return Optional.of("bind the volume to a new claim");
         }
+        if (problem.contains("only register the claims") && model.hadOlderCopy() && hasQuorumOfClaims()) {
+            administrator.adoptVolumes(tenant);
+            return Optional.of("register the claims");
+        }
         Optional<String> intact = claimWithData().filter(any -> model.readyMembers() == 0);
         if (survivor.find() && model.mayHaveLostData() && !tenant.isDeleting() && intact.isPresent()) {
             String claim = Optional.ofNullable(survivor.group(1))
@@ -143,6 +147,11 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 .all(Kind.VOLUME_CLAIM).stream()
                         .filter(claim -> claim.isDeleting() && world.hasData(claim))
                         .toList();
+    }
+
+    private boolean hasQuorumOfClaims() {
+        List<ClusterObject> claims = new Administrator(world).all(Kind.VOLUME_CLAIM);
+        return 2 * claims.stream().filter(world::hasData).count() > claims.size();
     }
 
     private boolean hasData(String claim) {

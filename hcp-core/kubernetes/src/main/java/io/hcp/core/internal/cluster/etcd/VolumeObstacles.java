@@ -18,13 +18,17 @@ import java.util.Optional;
 public record VolumeObstacles(TenantControlPlane desired, ObservedClusterTenant observed) {
     private static final String SNAPSHOT = "restore the tenant from a snapshot";
 
+    /** A status from before a restore, or from before members were added, does not list the present claims. */
+    private static final String OLDER_STATUS =
+            ". If no volume was lost, the status is from a backup: only register the claims";
+
     public Optional<Obstacle> lost() {
         if (volumes().areAllReplaced()) {
             return Optional.of(blocked(
                     gone() + "; they were replaced by new volumes: "
                             + String.join(", ", volumes().names()),
                     "restore the data into them from a backup and " + VolumeClaims.adoption(desired.name()) + ", or "
-                            + SNAPSHOT));
+                            + SNAPSHOT + OLDER_STATUS));
         }
         if (lacksQuorum()) {
             return Optional.of(fewSurvivors());
@@ -79,7 +83,8 @@ public record VolumeObstacles(TenantControlPlane desired, ObservedClusterTenant 
                 "restore the other volumes from a backup into claims of the same names"
                         + (volumes().recorded().isEmpty() ? "" : " and " + VolumeClaims.adoption(desired.name()))
                         + "; or continue with that member's data, which may lack the latest writes: "
-                        + choose(preexisting.get(0)) + "; or " + SNAPSHOT);
+                        + choose(preexisting.get(0)) + "; or " + SNAPSHOT
+                        + (volumes().renewed().isEmpty() ? "" : OLDER_STATUS));
     }
 
     /**
