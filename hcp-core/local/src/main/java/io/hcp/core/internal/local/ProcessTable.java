@@ -3,7 +3,9 @@ package io.hcp.core.internal.local;
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.time.Time;
 import io.hcp.pki.PrivateFiles;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -28,6 +30,7 @@ final class ProcessTable {
     private static final String COMPONENT = "HCP_COMPONENT";
     private static final String DIGEST = "HCP_DIGEST";
     private static final int MAX_ATTEMPTS = 500;
+    private static final int READ_BYTES = 64 * 1024;
     private static final Duration PAUSE = Duration.ofMillis(2);
     private static final Duration YOUTH = Duration.ofSeconds(10);
 
@@ -108,12 +111,22 @@ final class ProcessTable {
      */
     private static byte[] environ(Path process) throws IOException {
         Path file = process.resolve("environ");
-        byte[] environ = Files.readAllBytes(file);
+        byte[] environ = readAtOnce(file);
         for (int attempt = 1; environ.length == 0 && attempt < MAX_ATTEMPTS && isStarting(process); attempt++) {
             Time.system().pause(PAUSE);
-            environ = Files.readAllBytes(file);
+            environ = readAtOnce(file);
         }
         return environ;
+    }
+
+    /**
+     * The file ends early if the process calls exec between two reads. {@code Files.readAllBytes} would read its first
+     * byte separately, because its size is reported as 0.
+     */
+    static byte[] readAtOnce(Path file) throws IOException {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), READ_BYTES)) {
+            return in.readAllBytes();
+        }
     }
 
     private static boolean isStarting(Path process) {

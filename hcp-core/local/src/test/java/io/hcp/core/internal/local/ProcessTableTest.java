@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.local.ProcessTable.Entry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -80,6 +82,19 @@ class ProcessTableTest {
         marked(ProcessTable.marks(directory, Component.ETCD, "0123")).kill();
 
         assertThat(ProcessTable.find(directory)).isEmpty();
+    }
+
+    @Test
+    void readAtOnce_processThatKeepsCallingExec_isEmptyOrWhole() throws IOException {
+        Path process = Path.of("/proc/"
+                + processes
+                        .start(Map.of("HCP_DIGEST", "0123"), ("env ".repeat(300) + "sleep 1000").split(" "))
+                        .pid());
+
+        while (!Files.readString(process.resolve("comm")).startsWith("sleep")) {
+            String environ = new String(ProcessTable.readAtOnce(process.resolve("environ")), StandardCharsets.UTF_8);
+            assertThat(environ.isEmpty() || environ.contains("HCP_DIGEST=0123")).isTrue();
+        }
     }
 
     private RunningProcess marked(Map<String, String> marks) {
