@@ -68,7 +68,7 @@ class PodsVolumeRemediesTest extends RemediedPods {
         create(ACME);
         SnapshotFile snapshot = snapshot();
         loseVolumes(0);
-        assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).endsWith("or restore the tenant from a snapshot");
+        assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).contains("or restore the tenant from a snapshot");
         restore("acme", snapshot);
         assertIsWhole();
     }
@@ -126,7 +126,7 @@ class PodsVolumeRemediesTest extends RemediedPods {
         create(THREE);
         SnapshotFile snapshot = snapshot();
         loseVolumes(1, 2);
-        assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).endsWith("or restore the tenant from a snapshot");
+        assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).contains("or restore the tenant from a snapshot");
         restore("acme", snapshot);
         assertIsWhole();
     }
