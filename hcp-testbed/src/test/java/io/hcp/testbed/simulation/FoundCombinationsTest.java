@@ -111,4 +111,13 @@ class FoundCombinationsTest {
         assertThat(run("12448,ONE_MEMBER,RETAIN,APPLY:3498:20000,OLDER_COPY:3882:0"))
                 .contains("three members", "remedy: register the claims");
     }
+
+    @Test
+    void upgradeRequest_duringAnotherUpgradeAndARevocation_beginsAfterBoth() {
+        assertThat(
+                        run(
+                                "15122,ONE_MEMBER,SNAPSHOT,CHANGE_FEATURE:7810:3000,ROTATE:8278:3000,UPGRADE:6323:300,KUBECTL_EDIT_OBJECT:3704:60000"))
+                .contains("version 1.35.9", "revoking", "UPGRADE TenantOperation")
+                .doesNotContain("remedy");
+    }
 }

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.gateway.JournalEntry;
+import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import java.util.Map;
 import java.util.Optional;
@@ -86,11 +87,24 @@ public final class LastSpec {
     static Map<String, Object> withoutNewUpgrade(ClusterObject object) {
         TenantResource tenant = new TenantResource(object);
         return tenant.recordIfIntact()
-                .filter(record -> UpgradeState.inProgress(object).isEmpty())
-                .flatMap(record ->
-                        Optional.of(RunningVersion.withoutUpgrade(tenant)).filter(running -> !running.equals(record)))
+                .flatMap(record -> Optional.of(
+                                UpgradeState.inProgress(object).isEmpty()
+                                        ? RunningVersion.withoutUpgrade(tenant)
+                                        : withoutNewTarget(record, object))
+                        .filter(running -> !running.equals(record)))
                 .map(running -> TenantResource.with(object, running))
                 .orElse(object)
                 .object("spec");
+    }
+
+    /** A plan that put a revocation or a repair first has accepted its spec, even if the new target is blocked. */
+    private static TenantRecord withoutNewTarget(TenantRecord record, ClusterObject object) {
+        return UpgradeState.stored(object)
+                .filter(begun -> begun.isInProgress()
+                        && begun.target().compareTo(record.spec().kubernetesVersion()) < 0)
+                .map(begun ->
+                        begun.inSpec() ? begun.target() : record.servedSpec().kubernetesVersion())
+                .map(version -> record.withSpec(RunningVersion.specAt(record.spec(), version)))
+                .orElse(record);
     }
 }
