@@ -20,7 +20,7 @@ public record VolumeObstacles(TenantControlPlane desired, ObservedClusterTenant 
 
     /** A status from before a restore, or from before members were added, does not list the present claims. */
     private static final String OLDER_STATUS =
-            ". If no volume was lost, the status is from a backup: only register the claims";
+            ". If you restored the status from a backup that is older than these claims, and etcd has served from them, only register the claims";
 
     public Optional<Obstacle> lost() {
         if (volumes().areAllReplaced()) {
