@@ -19,6 +19,7 @@ import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,12 +58,17 @@ class PodsRotationLimitsTest extends EncryptedPods {
     void start_manyTimes_storesOnlyRecentGenerations() {
         create(ACME);
         List<Integer> files = new ArrayList<>();
+        List<Integer> bytes = new ArrayList<>();
         for (int rotation = 0; rotation < 8; rotation++) {
             rotate(RotatedPods.AT_ONCE);
+            bytes.add(object("Secret acme.generations").object("data").values().stream()
+                    .mapToInt(value -> Base64.getDecoder().decode(value.toString()).length)
+                    .sum());
             files.add(object("Secret acme.generations").object("data").size());
         }
 
         assertThat(files.subList(5, 8)).containsOnly(files.get(5));
+        assertThat(bytes.get(7) - bytes.get(6)).isLessThan(300);
         assertThat(trusted()).containsExactly("CN=kubernetes-9");
         assertIsWhole();
     }

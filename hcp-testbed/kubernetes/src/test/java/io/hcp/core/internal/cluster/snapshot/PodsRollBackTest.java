@@ -9,9 +9,11 @@ import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.Upgrade;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotBucket;
 import io.hcp.core.SnapshotDirectory;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.testbed.bucket.MemoryBucket;
 import io.hcp.testbed.cluster.EncryptedPods;
 import io.hcp.testbed.cluster.UpgradedPods;
 import io.hcp.testbed.fake.Crashed;
@@ -166,5 +168,21 @@ class PodsRollBackTest extends EncryptedPods {
         reconcile();
 
         assertThat(images()).isEqualTo(BEFORE);
+    }
+
+    @Test
+    void retain_snapshotOfAnUpgradeInABucket_isKept() {
+        SnapshotBucket bucket = SnapshotBucket.in(new MemoryBucket(), directory);
+        with(hcp -> hcp.upgrades()
+                .withSnapshots(bucket, KEY.recipient())
+                .start("acme", Upgrade.to("1.36.3"))
+                .await(LIMIT));
+        List<String> beforeUpgrade = bucket.list("acme");
+        with(hcp -> assertThat(bucket.take(hcp.get("acme").orElseThrow(), KEY.recipient()))
+                .isNotIn(beforeUpgrade));
+
+        assertThat(bucket.retain("acme", 0)).hasSize(1);
+
+        assertThat(bucket.list("acme")).hasSize(1).isEqualTo(beforeUpgrade);
     }
 }
