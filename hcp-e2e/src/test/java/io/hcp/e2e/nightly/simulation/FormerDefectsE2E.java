@@ -32,6 +32,7 @@ class FormerDefectsE2E {
     private static final String ENGINE =
             Checkout.TOP.resolve("hcp-core/engine/src/main/java/io/hcp/core/internal") + "/";
     private static final int MOST_HISTORIES = 1_000;
+    private static final int BATCH = 10;
 
     record Defect(String name, String file, String right, String wrong) {
         @Override
@@ -121,11 +122,19 @@ class FormerDefectsE2E {
 
     /** Prints the first violation. */
     public static void main(String[] arguments) {
-        System.out.println(LongStream.rangeClosed(1, MOST_HISTORIES)
-                .mapToObj(seed -> Simulation.run(History.random(seed)))
+        System.out.println(LongStream.iterate(1, first -> first <= MOST_HISTORIES, first -> first + BATCH)
+                .boxed()
+                .flatMap(first -> runBatch(first).stream())
                 .filter(result -> result.violation().isPresent())
                 .findFirst()
                 .orElseThrow()
                 .shrunk());
+    }
+
+    private static List<Simulation.Result> runBatch(long firstSeed) {
+        return LongStream.range(firstSeed, firstSeed + BATCH)
+                .parallel()
+                .mapToObj(seed -> Simulation.run(History.random(seed)))
+                .toList();
     }
 }
