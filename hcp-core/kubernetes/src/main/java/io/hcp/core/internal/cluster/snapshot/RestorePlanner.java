@@ -67,7 +67,7 @@ public record RestorePlanner(
                         .observer()
                         .observe(running, spec, provisioner.inspector().latest()));
         addSteps(plan, restoration, provisioner.planner());
-        return plan.build(PlanKind.RESTORE, blockers(plan));
+        return plan.build(PlanKind.RESTORE, blockers(plan, restoration.head()));
     }
     /**
      * Adds the steps of the restore. The control plane is stopped while the data is replaced, because its components
@@ -80,7 +80,7 @@ public record RestorePlanner(
         plan.add(steps.mark(restoration), "no API server may start until all data is restored");
         boolean lacksRotatedKeys = reader.cache().secrets().generations().isEmpty()
                 && !new KeyFiles(restoration.head().secrets()).generations().isEmpty();
-        if (!observed.hasAuthorities() || lacksRotatedKeys) {
+        if (!observed.hasAuthorities() || lacksRotatedKeys || hasKeysToImport(observed, restoration.head())) {
             plan.add(steps.importKeys(restoration), "the tenant's clients and nodes trust the CAs in the snapshot");
         }
         plan.add(
@@ -116,7 +116,7 @@ public record RestorePlanner(
      * Returns the failed preconditions of the restore. Missing keys or data are no problem, because the snapshot
      * provides them. Keys and data that exist must belong to this tenant and be undamaged.
      */
-    private static List<Obstacle> blockers(ClusterPlanBuilder plan) {
+    private static List<Obstacle> blockers(ClusterPlanBuilder plan, SnapshotHead head) {
         ObservedClusterTenant observed = plan.observed();
         ProvisioningBlockers common = new ProvisioningBlockers(plan);
         return common.fundamental()
@@ -127,7 +127,9 @@ public record RestorePlanner(
                                 && observed.record().isEmpty())
                         .map(part -> part.occupied(plan.spec().name())))
                 .map(List::of)
-                .orElseGet(() -> Obstacles.list(Obstacles.newerRules(observed.record()), common.keys()));
+                .orElseGet(() -> Obstacles.list(
+                        Obstacles.newerRules(observed.record()),
+                        common.keys().filter(any -> !hasKeysToImport(observed, head))));
     }
     /**
      * Blocks the restore if it would overwrite data that was kept when the tenant was deleted. The exception is a
@@ -198,12 +200,12 @@ public record RestorePlanner(
     }
 
     /**
-     * Returns the tenant's key files. If the Secret of a key that a rotation withdrew no longer exists, that key is
-     * taken from the snapshot.
+     * Returns the tenant's key files. A key that a rotation withdrew, or that an interrupted restore has not imported
+     * yet, is taken from the snapshot if its Secret does not exist.
      */
     private SortedMap<String, Octets> keys(TenantRecord record, SnapshotHead head) {
         TenantSecrets secrets = reader.cache().readSecrets();
-        if (!secrets.isRotated() && !record.encryption().isRotated()) {
+        if (!secrets.isRotated() && !record.encryption().isRotated() && !isResumed(record, head)) {
             return secrets.files(record.encryption().storedKeys());
         }
         SortedMap<String, Octets> files = new TreeMap<>(head.secrets());
@@ -253,5 +255,16 @@ public record RestorePlanner(
                                 + copy.name());
             }
         }
+    }
+
+    /** A restore that creates a tenant lists the encryption keys before it creates their Secrets. */
+    private static boolean hasKeysToImport(ObservedClusterTenant observed, SnapshotHead head) {
+        return observed.record().filter(record -> isResumed(record, head)).isPresent()
+                && !observed.damagedKeys().isEmpty()
+                && head.tenant().encryption().keys().containsAll(observed.damagedKeys());
+    }
+
+    private static boolean isResumed(TenantRecord record, SnapshotHead head) {
+        return record.restoring().equals(Optional.of(head.id()));
     }
 }
