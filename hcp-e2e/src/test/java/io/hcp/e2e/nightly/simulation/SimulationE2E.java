@@ -20,7 +20,8 @@ import org.junit.jupiter.api.TestReporter;
 /** {@code -Dhcp.minutes} sets the duration, and {@code -Dhcp.seed} the seed of the first history. */
 @EndToEnd(
         name = "simulation",
-        method = "Runs random histories on the in-memory under cluster for an hour, and checks the invariants")
+        method =
+                "Runs random histories on the in-memory under cluster, by default for an hour, and checks the invariants")
 class SimulationE2E {
     private static final int MINUTES = Integer.getInteger("hcp.minutes", 60);
 
