@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.ResponseInputStream;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -159,7 +160,8 @@ public final class S3Bucket implements Bucket, AutoCloseable {
     private <T> T call(String verb, String name, Supplier<T> request) {
         try {
             return request.get();
-        } catch (SdkException | UncheckedIOException e) {
+        } catch (SdkException | UncheckedIOException | CancellationException e) {
+            // The SDK lets a CancellationException through if it aborts an attempt that waits for a connection.
             throw S3Failures.of("cannot " + verb + " " + location + name, e);
         }
     }

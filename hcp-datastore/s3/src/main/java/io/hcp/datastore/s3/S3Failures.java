@@ -34,7 +34,7 @@ final class S3Failures {
         if (!(e instanceof AwsServiceException answer)) {
             return new HcpException(
                     ErrorKind.IO,
-                    what + ": " + e.getMessage(),
+                    what + ": " + Objects.requireNonNullElse(e.getMessage(), e.toString()),
                     "check that the object store is reachable, its certificate is trusted, and credentials are configured; then retry",
                     e);
         }
