@@ -12,7 +12,6 @@ import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.time.Time;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
-import io.hcp.testbed.Jvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 
 /**
@@ -94,7 +94,8 @@ public final class MaintainingProcess {
                 if (e.kind() != ErrorKind.LOCKED || System.nanoTime() - begun > LIMIT.toNanos()) {
                     throw e;
                 }
-                Jvm.sleep(Duration.ofMillis(200));
+                // This class also runs with earlier versions, which have the class Jvm in another package.
+                LockSupport.parkNanos(Duration.ofMillis(200).toNanos());
             }
         }
     }
