@@ -43,7 +43,7 @@ class AdoptionE2E {
             String addons = users.addons();
             try (Load load = Load.start(
                     TenantAccess.of(tenant.kubeconfig()),
-                    options -> options.newConnections(50).writeEvery(10))) {
+                    options -> options.newConnections(50).writeEvery(10).timeout(Duration.ofSeconds(3)))) {
                 adoptions.start(acme).await(LIMIT);
                 assertThat(tenant.serving()).containsExactly("hcp", "hcp");
                 users.assertNoticeNothing();
