@@ -105,6 +105,14 @@ public record RecordAnnotation(
     }
 
     /** The mutable builder for the codec. */
+    public RecordAnnotation withServedVersion(KubernetesVersion version) {
+        return new RecordAnnotation(renderRevision, Optional.of(version), encryption, restoring);
+    }
+
+    RecordAnnotation withRestoring(Optional<String> snapshot) {
+        return new RecordAnnotation(renderRevision, servedVersion, encryption, snapshot);
+    }
+
     private static final class Draft {
         private int renderRevision;
         private Optional<KubernetesVersion> servedVersion = Optional.empty();

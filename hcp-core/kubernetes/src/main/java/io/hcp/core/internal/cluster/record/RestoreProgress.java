@@ -68,17 +68,22 @@ public record RestoreProgress(Optional<String> unfinished, Optional<Instant> com
         if (stated.isAfter(this)) {
             return tenant;
         }
-        ClusterObject corrected = isAfter(stated) ? withCompletion(tenant, completedAt.orElseThrow()) : tenant;
+        ClusterObject corrected = isAfter(stated) ? withMissedRestore(tenant, completedAt.orElseThrow()) : tenant;
         return unfinished.isPresent()
                         && of(new TenantResource(corrected)).unfinished.isEmpty()
                 ? withUnfinished(corrected, unfinished)
                 : corrected;
     }
 
-    private static ClusterObject withCompletion(ClusterObject tenant, Instant end) {
+    private static ClusterObject withMissedRestore(ClusterObject tenant, Instant end) {
         return time(tenant, BEGUN_AT).filter(begin -> !begin.isAfter(end)).isPresent()
                 ? completed(tenant, end)
                 : withCompletedAt(tenant, end);
+    }
+
+    /** Returns whether the custom resource is from before the last restore completed. */
+    public boolean isUnknownTo(ClusterObject tenant) {
+        return completedAt.isPresent() && isAfter(of(new TenantResource(tenant)));
     }
 
     /** Returns whether a restore has completed since {@code other}. */
@@ -87,11 +92,12 @@ public record RestoreProgress(Optional<String> unfinished, Optional<Instant> com
     }
 
     private static ClusterObject withUnfinished(ClusterObject tenant, Optional<String> snapshot) {
-        RecordAnnotation state = new TenantResource(tenant).recordAnnotation().orElseThrow();
-        return tenant.withAnnotation(
-                TenantResource.RECORD_ANNOTATION,
-                new RecordAnnotation(state.renderRevision(), state.servedVersion(), state.encryption(), snapshot)
-                        .text());
+        return new TenantResource(tenant)
+                .recordAnnotation()
+                .map(state -> tenant.withAnnotation(
+                        TenantResource.RECORD_ANNOTATION,
+                        state.withRestoring(snapshot).text()))
+                .orElse(tenant);
     }
 
     private static Optional<Instant> time(ClusterObject tenant, String annotation) {

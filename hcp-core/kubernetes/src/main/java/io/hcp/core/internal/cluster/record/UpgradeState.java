@@ -228,4 +228,23 @@ public record UpgradeState(
     public UpgradeState ended() {
         return new UpgradeState(request, reached, List.of(), tried, problem, inSpec, failed, formerRevision);
     }
+
+    /** Returns the custom resource of a tenant that goes back to a snapshot. The version it leaves counts as failed. */
+    public static ClusterObject backAtSnapshot(
+            ClusterObject tenant, KubernetesVersion left, KubernetesVersion reached) {
+        Optional<UpgradeState> last = stored(tenant);
+        List<KubernetesVersion> failed = Stream.concat(
+                        last.stream().flatMap(state -> state.failed.stream()), Stream.of(left))
+                .toList();
+        return new UpgradeState(
+                        last.flatMap(UpgradeState::request),
+                        reached,
+                        List.of(),
+                        true,
+                        Optional.of("a snapshot from before the upgrade was restored"),
+                        false,
+                        failed,
+                        OptionalInt.empty())
+                .on(tenant);
+    }
 }

@@ -116,6 +116,13 @@ public record RestoreSteps(
         TenantControlPlane former = context.plannedSpec();
         if (resource.present().isPresent()) {
             resource.edit(context.lease(), object -> RestoreProgress.begun(object, clock.serverTime()));
+            if (restoration.source().rollsBack()) {
+                KubernetesVersion left =
+                        context.plan().from().orElseThrow().spec().kubernetesVersion();
+                resource.edit(
+                        context.lease(),
+                        object -> UpgradeState.backAtSnapshot(object, left, former.kubernetesVersion()));
+            }
             resource.editRecord(
                     context.lease(),
                     tenant -> tenant.withSpec(former)

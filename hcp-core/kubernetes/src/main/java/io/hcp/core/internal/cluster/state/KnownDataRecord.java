@@ -9,6 +9,7 @@ import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.DataRecordText;
 import io.hcp.core.internal.cluster.record.KeyProgress;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
+import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
@@ -61,11 +62,29 @@ record KnownDataRecord(
 
     /** Returns the custom resource with its stored state corrected by the newest record. */
     ClusterObject correct(ClusterObject tenant) {
-        return keys.flatMap(present -> newest(tenant)
-                        .map(record -> withUnfinishedUpgrade(
-                                withoutOvertakenUpgrade(
-                                        withState(record.lastRestore().correct(tenant), record, present), record),
-                                record)))
+        return keys.flatMap(present -> newest(tenant).map(record -> correct(tenant, record, present)))
+                .orElse(tenant);
+    }
+
+    private static ClusterObject correct(ClusterObject tenant, DataRecord record, KeyProgress present) {
+        ClusterObject stated = withState(record.lastRestore().correct(tenant), record, present);
+        ClusterObject corrected = withUnfinishedUpgrade(withoutOvertakenUpgrade(stated, record), record);
+        return record.version()
+                .filter(any -> record.lastRestore().isUnknownTo(tenant))
+                .map(restored -> withoutRolledBackVersion(corrected, restored))
+                .orElse(corrected);
+    }
+
+    /** A copy from before the return to an older snapshot claims that the newer version still runs. */
+    private static ClusterObject withoutRolledBackVersion(ClusterObject tenant, KubernetesVersion restored) {
+        TenantResource resource = new TenantResource(tenant);
+        return RunningVersion.committed(resource)
+                .filter(claimed -> claimed.compareTo(restored) > 0)
+                .flatMap(claimed -> resource.recordAnnotation()
+                        .map(state -> UpgradeState.backAtSnapshot(tenant, claimed, restored)
+                                .withAnnotation(
+                                        TenantResource.RECORD_ANNOTATION,
+                                        state.withServedVersion(restored).text())))
                 .orElse(tenant);
     }
 

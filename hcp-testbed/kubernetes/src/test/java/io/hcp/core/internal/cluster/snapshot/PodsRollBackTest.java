@@ -12,6 +12,7 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotBucket;
 import io.hcp.core.SnapshotDirectory;
 import io.hcp.core.SnapshotFile;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.testbed.bucket.MemoryBucket;
 import io.hcp.testbed.cluster.EncryptedPods;
@@ -184,5 +185,58 @@ class PodsRollBackTest extends EncryptedPods {
         assertThat(bucket.retain("acme", 0)).hasSize(1);
 
         assertThat(bucket.list("acme")).hasSize(1).isEqualTo(beforeUpgrade);
+    }
+
+    @Test
+    @Tag("remedy")
+    void reconcile_gitOpsSetsTheVersionAgainAfterARollBack_waitsUntilTheUserAsks() {
+        SnapshotFile snapshot = keptSnapshot();
+        upgrade("1.36.3");
+        rollBack(snapshot);
+
+        edit(OWN, tenant -> tenant.with("1.36.3", "spec", "kubernetes", "version"));
+
+        assertUpgradesOnlyOnRequest();
+    }
+
+    @Test
+    @Tag("remedy")
+    void reconcile_copyFromBeforeARollBack_waitsUntilTheUserAsks() {
+        putBackACopyFromBeforeTheRollBackOf("1.36.3");
+
+        assertUpgradesOnlyOnRequest();
+    }
+
+    @Test
+    @Tag("remedy")
+    void reconcile_copyFromBeforeARollBackOfEtcd_acceptsTheFormerVersion() {
+        putBackACopyFromBeforeTheRollBackOf("1.37.2");
+        List<String> pods = podUids();
+
+        refused(ErrorKind.INVALID_SPEC, this::reconcile); // The spec skips a minor version.
+        edit(OWN, tenant -> tenant.with("1.35.4", "spec", "kubernetes", "version"));
+        reconcile();
+
+        assertThat(podUids()).isEqualTo(pods);
+        assertIsWhole();
+    }
+
+    private void putBackACopyFromBeforeTheRollBackOf(String version) {
+        SnapshotFile snapshot = keptSnapshot();
+        upgrade(version);
+        ClusterObject copy = object(OWN);
+        rollBack(snapshot);
+        edit(OWN, live -> copy.with(live.resourceVersion().orElseThrow(), "metadata", "resourceVersion"));
+    }
+
+    private void assertUpgradesOnlyOnRequest() {
+        String annotation = told(refused(ErrorKind.BLOCKED, this::reconcile), "annotate tcp acme (\\S+)-$");
+        assertThat(images()).isEqualTo(BEFORE);
+
+        edit(OWN, tenant -> tenant.withAnnotation(annotation, null));
+        reconcile();
+
+        assertThat(images()).contains("kube-apiserver:v1.36.3");
+        assertIsWhole();
     }
 }
