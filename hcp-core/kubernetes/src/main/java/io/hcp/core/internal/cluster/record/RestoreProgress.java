@@ -69,9 +69,10 @@ public record RestoreProgress(Optional<String> unfinished, Optional<Instant> com
             return tenant;
         }
         ClusterObject corrected = isAfter(stated) ? withMissedRestore(tenant, completedAt.orElseThrow()) : tenant;
+        Instant earliestBegin = completedAt.orElse(Instant.EPOCH).plusMillis(1);
         return unfinished.isPresent()
                         && of(new TenantResource(corrected)).unfinished.isEmpty()
-                ? withUnfinished(corrected, unfinished)
+                ? begun(withUnfinished(corrected, unfinished), earliestBegin)
                 : corrected;
     }
 

@@ -132,4 +132,21 @@ class PodsOlderRestoreTest extends EncryptedPods {
         assertThat(encryptionKeys()).containsExactly("secretbox-2", "secretbox-1");
         assertIsWhole();
     }
+
+    @Test
+    void reconcile_correctedCopyFromDuringACompletedRestore_keepsServing() {
+        create(ACME);
+        SnapshotFile snapshot = snapshot();
+        ClusterObject before = object(OWN);
+        failToRestore(snapshot);
+        replaceWith(before);
+        refused(ErrorKind.BLOCKED, this::reconcile);
+        ClusterObject corrected = object(OWN);
+        restore("acme", snapshot);
+
+        replaceWith(corrected);
+        reconcile();
+
+        assertIsWhole();
+    }
 }
