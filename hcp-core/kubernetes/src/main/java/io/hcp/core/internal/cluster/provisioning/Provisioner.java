@@ -7,11 +7,14 @@ import io.hcp.core.internal.cluster.pki.CaPresence;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
+import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.ObservedChanges;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
+import io.hcp.core.internal.cluster.step.ClusterStep;
+import io.hcp.core.internal.step.StepPlan;
 import java.util.Optional;
 
 /** Observes a tenant, and plans how to bring it to a spec. */
@@ -57,6 +60,10 @@ public record Provisioner(
         Optional<DesiredObjects> desired =
                 observer.render(stored, running, isChange && requested.upgrade().isEmpty());
         ClusterPlanBuilder plan = new ClusterPlanBuilder(spec, desired, observer.withAdmission(observed, desired));
-        return new ClusterPlan(planner.plan(kind, plan, requested), changesSeen, silence);
+        StepPlan<ClusterStep> steps = planner.plan(kind, plan, requested);
+        if (steps.plan().obstacles().isEmpty()) {
+            DataRecords.requireNoLeftCopy(stored.secrets(), spec, record -> true);
+        }
+        return new ClusterPlan(steps, changesSeen, silence);
     }
 }

@@ -137,7 +137,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
         return Obstacles.damagedKeys(
                 name(),
                 observed().damagedKeys(),
-                "restore their Secrets from a backup, or restore a snapshot of the tenant, which has them, under another name:"
+                "restore their Secrets from a backup, or restore a snapshot of the tenant, which has them, under another name, or in place once damaged Secrets are deleted:"
                         + " encrypted objects cannot be read without their key");
     }
 

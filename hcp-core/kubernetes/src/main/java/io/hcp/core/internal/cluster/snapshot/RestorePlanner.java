@@ -9,7 +9,6 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.deletion.DeletionSteps;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.KeyFiles;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
@@ -35,6 +34,7 @@ import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.form.Fingerprints;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
@@ -116,7 +116,7 @@ public record RestorePlanner(
      * Returns the failed preconditions of the restore. Missing keys or data are no problem, because the snapshot
      * provides them. Keys and data that exist must belong to this tenant and be undamaged.
      */
-    private static List<Obstacle> blockers(ClusterPlanBuilder plan, SnapshotHead head) {
+    private List<Obstacle> blockers(ClusterPlanBuilder plan, SnapshotHead head) {
         ObservedClusterTenant observed = plan.observed();
         ProvisioningBlockers common = new ProvisioningBlockers(plan);
         return common.fundamental()
@@ -200,15 +200,29 @@ public record RestorePlanner(
     }
 
     /**
-     * Returns the tenant's key files. A key that a rotation withdrew, or that an interrupted restore has not imported
-     * yet, is taken from the snapshot if its Secret does not exist.
+     * Returns the tenant's key files. A key that the tenant lists or has withdrawn is taken from the snapshot if its Secret does not exist, unless the data record has another fingerprint for it.
      */
     private SortedMap<String, Octets> keys(TenantRecord record, SnapshotHead head) {
         TenantSecrets secrets = reader.cache().readSecrets();
-        if (!secrets.isRotated() && !record.encryption().isRotated() && !isResumed(record, head)) {
+        boolean listsAll = record.encryption()
+                .keys()
+                .containsAll(head.tenant().encryption().keys());
+        if (!secrets.isRotated() && !record.encryption().isRotated() && !listsAll) {
             return secrets.files(record.encryption().storedKeys());
         }
         SortedMap<String, Octets> files = new TreeMap<>(head.secrets());
+        KeyFiles inSnapshot = new KeyFiles(head.secrets());
+        provisioner
+                .data()
+                .records()
+                .newest()
+                .ifPresent(known -> known.fingerprints().forEach((key, expected) -> {
+                    String file = TenantSecrets.encryptionFile(key);
+                    if (inSnapshot.has(file)
+                            && !Fingerprints.digest(inSnapshot.text(file)).equals(expected)) {
+                        files.remove(file);
+                    }
+                }));
         files.putAll(secrets.files(secrets.encryptionKeys()));
         return files;
     }
@@ -222,12 +236,11 @@ public record RestorePlanner(
             DataRecords.requireKeys(record, secrets);
             return;
         }
-        KeyProgress inSnapshot = KeyProgress.of(
-                Optional.ofNullable(new KeyFiles(head.secrets()).generations().get(TenantSecrets.ROTATION)));
+
         // Without a record, it is known only that the last rotation has begun.
         KeyProgress needed = record.map(known -> DataRecords.neededKeys(known, secrets))
                 .orElse(new KeyProgress(secrets.lastRotation(), secrets.isRotated() ? 1 : 0));
-        if (inSnapshot.lacksChangesOf(needed)) {
+        if (progress(head).lacksChangesOf(needed)) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "Secret %s is missing, and snapshot %s was taken before rotation %d changed the keys"
@@ -239,32 +252,34 @@ public record RestorePlanner(
         }
     }
 
-    /** Throws if only the data record is left of the tenant. It may need keys or a version that the snapshot lacks. */
+    /** Throws if only the data record is left of the tenant, and it needs keys or a version that the snapshot lacks. */
     private static void requireNoLeftRecord(StoredTenant stored, SnapshotHead head) {
-        if (stored.resource().isPresent() || stored.secrets().clusterAuthority().isPresent()) {
+        if (stored.resource().isPresent()) {
             return;
         }
-        for (ClusterObject copy : stored.secrets().recordCopies()) {
-            if (DataRecord.on(copy)
-                    .map(DataRecord::tenantId)
-                    .equals(head.tenant().spec().tenantId())) {
-                throw new HcpException(
-                        ErrorKind.BLOCKED,
-                        "%s records rotations or upgrades that snapshot %s may lack".formatted(copy.id(), head.id()),
-                        "restore the TenantControlPlane and its other Secrets from a backup. To continue with the keys of the snapshot, even if they were revoked since: kubectl delete secret "
-                                + copy.name());
-            }
-        }
+        TenantRecord tenant = head.tenant();
+        DataRecords.requireNoLeftCopy(
+                stored.secrets(),
+                tenant.spec(),
+                record -> progress(head).lacksChangesOf(record.keys())
+                        || record.needsNewerThan(tenant.servedSpec().kubernetesVersion())
+                        || !tenant.encryption()
+                                .keys()
+                                .containsAll(record.encryption().keys()));
     }
 
-    /** A restore that creates a tenant lists the encryption keys before it creates their Secrets. */
-    private static boolean hasKeysToImport(ObservedClusterTenant observed, SnapshotHead head) {
-        return observed.record().filter(record -> isResumed(record, head)).isPresent()
-                && !observed.damagedKeys().isEmpty()
-                && head.tenant().encryption().keys().containsAll(observed.damagedKeys());
+    private static KeyProgress progress(SnapshotHead head) {
+        return KeyProgress.of(
+                Optional.ofNullable(new KeyFiles(head.secrets()).generations().get(TenantSecrets.ROTATION)));
     }
 
-    private static boolean isResumed(TenantRecord record, SnapshotHead head) {
-        return record.restoring().equals(Optional.of(head.id()));
+    /** Returns whether Secrets of encryption keys are missing, and the snapshot has all of these keys. */
+    private boolean hasKeysToImport(ObservedClusterTenant observed, SnapshotHead head) {
+        return !observed.damagedKeys().isEmpty()
+                && observed.damagedKeys().stream()
+                        .allMatch(key -> head.tenant().encryption().keys().contains(key)
+                                && reader.cache()
+                                        .get(Kind.SECRET, reader.names().encryptionKey(key))
+                                        .isEmpty());
     }
 }

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.state;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
@@ -15,6 +16,7 @@ import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.pki.Authority;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Keeps a tenant's {@link DataRecord} up to date in its Secrets. */
@@ -135,6 +137,25 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                             .formatted(names.generations(), Math.max(needed.rotation(), secrets.lastRotation())),
                     "delete it, and then restore it from a later backup, or restore a later snapshot of the tenant. "
                             + howToAccept(names));
+        }
+    }
+
+    /** Throws if the cluster CA is gone, but a Secret still has a record of this tenant that matches the predicate. */
+    public static void requireNoLeftCopy(
+            TenantSecrets secrets, TenantControlPlane spec, Predicate<DataRecord> wouldBeUndone) {
+        for (ClusterObject copy : secrets.recordCopies()) {
+            if (secrets.clusterAuthority().isEmpty()
+                    && DataRecord.on(copy)
+                            .filter(record -> spec.tenantId().equals(Optional.of(record.tenantId())))
+                            .filter(wouldBeUndone)
+                            .isPresent()) {
+                throw new HcpException(
+                        ErrorKind.BLOCKED,
+                        "the CA Secrets of tenant \"%s\" are missing, and %s records keys or a version that would be lost"
+                                .formatted(spec.name(), copy.id()),
+                        "restore the TenantControlPlane and its other Secrets from a backup, or restore a snapshot that was taken after the last rotation and upgrade. To continue with new keys, or with those of an older snapshot even if they were revoked: kubectl delete secret "
+                                + copy.name());
+            }
         }
     }
 

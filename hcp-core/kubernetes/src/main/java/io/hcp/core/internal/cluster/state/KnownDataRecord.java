@@ -52,6 +52,11 @@ record KnownDataRecord(
         return new KnownDataRecord(inSecrets, found, keys);
     }
 
+    /** Returns whether the cluster CA's Secret has a copy. */
+    boolean isOnCaSecret() {
+        return !inSecrets.isEmpty() && inSecrets.get(0).isPresent();
+    }
+
     Optional<DataRecord> newest(ClusterObject tenant) {
         Optional<DataRecord> inStatus =
                 tenant.text("status", DataRecord.STATUS_FIELD).flatMap(DataRecordText::read);

@@ -331,8 +331,10 @@ public final class TenantResourceClient {
     }
 
     private ClusterObject storeStatus(Lease lease, ClusterObject changed) {
-        Optional<String> record =
-                dataRecord().filter(known -> known.counter() > 0).map(DataRecord::text);
+        // A left-over record must end when the user deletes its Secret, so it gets no copy in the status.
+        Optional<String> record = dataRecord()
+                .filter(known -> known.counter() > 0 && copies().isOnCaSecret())
+                .map(DataRecord::text);
         ClusterObject stored = cluster.objects()
                 .replaceStatus(
                         lease,
