@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.status;
 
+import io.hcp.api.Condition;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.api.progress.OperationReport;
 import io.hcp.api.progress.OperationState;
@@ -80,7 +81,13 @@ public final class StatusText {
         StatusConditions conditions = StatusConditions.observed(object, now);
         Optional<String> stored = object.text("status", StatusView.CERTIFICATE_EXPIRY);
         Optional<String> expiry = known.expiry().map(Instant::toString).or(() -> stored);
-        if (conditions.contains(known.valid()) && expiry.equals(stored)) {
+        // Earlier library versions word this message differently, and would write theirs again.
+        boolean staysValid = known.valid().status() == Condition.Status.TRUE
+                && new StatusView(object)
+                        .condition(Condition.CERTIFICATES_VALID)
+                        .filter(found -> found.status() == Condition.Status.TRUE)
+                        .isPresent();
+        if ((staysValid || conditions.contains(known.valid())) && expiry.equals(stored)) {
             return object;
         }
         ClusterObject updated = object.with(conditions.with(known.valid()), "status", "conditions");

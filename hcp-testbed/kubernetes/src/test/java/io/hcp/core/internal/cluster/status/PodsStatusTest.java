@@ -297,4 +297,25 @@ class PodsStatusTest {
         with(hcp -> assertThatThrownBy(() -> hcp.apply(wrong)).isInstanceOf(HcpException.class));
         assertThat(own()).isEqualTo(before);
     }
+
+    @Test
+    void reconcile_earlierLibraryWordedTheCertificateCondition_leavesTheStatusAlone() {
+        apply();
+        reconcile();
+        Map<String, Object> current = condition("CertificatesValid");
+        Map<String, Object> earlier = new TreeMap<>(current);
+        earlier.put("message", "none expires before it is renewed");
+        edit(
+                tenant -> tenant.with(
+                        tenant.objects("status", "conditions").stream()
+                                .map(one -> one.equals(current) ? earlier : one)
+                                .toList(),
+                        "status",
+                        "conditions"),
+                true);
+
+        reconcile();
+
+        assertThat(condition("CertificatesValid")).isEqualTo(earlier);
+    }
 }
