@@ -100,18 +100,18 @@ public final class SnapshotSchedule implements AutoCloseable {
         Duration pollInterval = interval.dividedBy(POLLS_PER_INTERVAL);
         long pause = (pollInterval.compareTo(MAX_POLL_INTERVAL) < 0 ? pollInterval : MAX_POLL_INTERVAL).toMillis();
         ScheduledFuture<?> unused =
-                scheduler.scheduleWithFixedDelay(() -> look(Instant.now()), 0, pause, TimeUnit.MILLISECONDS);
+                scheduler.scheduleWithFixedDelay(() -> takeIfDue(Instant.now()), 0, pause, TimeUnit.MILLISECONDS);
         return this;
     }
 
     /** Takes the snapshots that are due. A failure for one tenant or datastore does not affect the others. */
-    void look(Instant now) {
+    void takeIfDue(Instant now) {
         try {
             List<Subject> all = subjects.get();
             since.keySet().retainAll(all.stream().map(Subject::name).collect(Collectors.toSet()));
             all.forEach(subject -> since.putIfAbsent(subject.name(), now));
             catchUp();
-            all.forEach(subject -> look(subject, now));
+            all.forEach(subject -> takeIfDue(subject, now));
         } catch (RuntimeException e) {
             LOG.warn("cannot take scheduled snapshots at the moment", e);
         }
@@ -140,7 +140,7 @@ public final class SnapshotSchedule implements AutoCloseable {
         }
     }
 
-    private void look(Subject subject, Instant now) {
+    private void takeIfDue(Subject subject, Instant now) {
         try {
             Optional<Instant> newest = place.newest(
                     subject.name(), subject.tenantId(), Optional.ofNullable(origins.get(subject.name())), now);

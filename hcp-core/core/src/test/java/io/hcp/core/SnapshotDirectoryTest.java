@@ -134,7 +134,7 @@ class SnapshotDirectoryTest {
                 Duration.ofHours(1),
                 2);
         for (; minute.get() <= 180; minute.addAndGet(20)) {
-            hourly.look(NOON.plus(Duration.ofMinutes(minute.get())));
+            hourly.takeIfDue(NOON.plus(Duration.ofMinutes(minute.get())));
         }
         hourly.close();
         assertThat(all()).containsExactly("acme-20201217T140000Z-id12x.age", "acme-20201217T150000Z-id18x.age");
@@ -163,7 +163,7 @@ class SnapshotDirectoryTest {
         SnapshotSchedule hourly = hourly(
                 () -> tenant("acme", Optional.of(minute.get() < 150 ? "lostlost" : "newernew"), minute.get(), false));
         for (; minute.get() <= 400; minute.addAndGet(20)) {
-            hourly.look(NOON.plus(Duration.ofMinutes(minute.get())));
+            hourly.takeIfDue(NOON.plus(Duration.ofMinutes(minute.get())));
         }
         hourly.close();
         assertThat(all()).hasSize(4);
@@ -175,7 +175,7 @@ class SnapshotDirectoryTest {
     void schedule_snapshotDatedInTheFuture_takesTheNextOne() throws IOException {
         Files.createFile(Files.createDirectories(directory()).resolve("acme-20991231T000000Z-bcdfghjkmn.age"));
         SnapshotSchedule hourly = hourly(() -> tenant("acme", 0, false));
-        hourly.look(NOON);
+        hourly.takeIfDue(NOON);
         hourly.close();
         assertThat(all()).contains("acme-20201217T120000Z-idx.age");
     }
@@ -221,15 +221,15 @@ class SnapshotDirectoryTest {
                 SnapshotKey.generate().recipient(),
                 Duration.ofHours(1),
                 2);
-        hourly.look(NOON);
+        hourly.takeIfDue(NOON);
         fails.set(true);
-        hourly.look(NOON.plus(Duration.ofMinutes(minute.addAndGet(61))));
+        hourly.takeIfDue(NOON.plus(Duration.ofMinutes(minute.addAndGet(61))));
 
         assertThat(hourly.overdue(NOON.plus(Duration.ofMinutes(90)))).isEmpty();
         assertThat(hourly.overdue(NOON.plus(Duration.ofMinutes(91)))).containsExactly("acme");
 
         fails.set(false);
-        hourly.look(NOON.plus(Duration.ofMinutes(minute.addAndGet(31))));
+        hourly.takeIfDue(NOON.plus(Duration.ofMinutes(minute.addAndGet(31))));
         assertThat(hourly.overdue(NOON.plus(Duration.ofMinutes(93)))).isEmpty();
     }
 }

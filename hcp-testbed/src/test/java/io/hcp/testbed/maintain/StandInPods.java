@@ -123,7 +123,7 @@ record StandInPods(KubernetesClient client, String namespace) implements Pods {
     }
 
     @Override
-    public void tell(String name, TenantPki authorities, List<TenantObject> objects) {
+    public void writeWithoutLease(String name, TenantPki authorities, List<TenantObject> objects) {
         throw new UnsupportedOperationException("nothing runs in pod " + name);
     }
 

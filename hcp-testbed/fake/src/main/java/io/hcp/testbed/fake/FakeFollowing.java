@@ -56,7 +56,7 @@ final class FakeFollowing {
             this.watcher = watcher;
         }
 
-        void tell(SortedMap<String, ClusterObject> objects) {
+        void deliverChanges(SortedMap<String, ClusterObject> objects) {
             if (objects == last) {
                 return; // Every change creates a new map, and this is still the same instance.
             }
@@ -110,7 +110,7 @@ final class FakeFollowing {
      * Delivers pending watch events in order. The delivery is synchronized, because the callbacks may cause other
      * threads to call this method.
      */
-    void tell() {
+    void deliverChanges() {
         if (ears.isEmpty() && rearranged == null) {
             return;
         }
@@ -131,7 +131,7 @@ final class FakeFollowing {
             });
             if (!ears.isEmpty()) {
                 SortedMap<String, ClusterObject> objects = cluster.world().objects();
-                ears.forEach(ear -> ear.tell(objects));
+                ears.forEach(ear -> ear.deliverChanges(objects));
             }
         }
     }

@@ -202,7 +202,7 @@ public final class FakeUnderCluster implements UnderCluster {
         synchronized (delayed) {
             delayed.removeIf(one -> !one.due().isAfter(world.time().instant()) && due.add(one));
         }
-        following.tell();
+        following.deliverChanges();
         due.forEach(one -> one.work().run());
     }
 

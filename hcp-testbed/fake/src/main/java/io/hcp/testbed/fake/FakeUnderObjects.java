@@ -36,7 +36,7 @@ final class FakeUnderObjects implements ClusterObjects {
     @Override
     public Optional<ClusterObject> get(Kind kind, String name) {
         note("get", kind);
-        return look(kind, name);
+        return readStored(kind, name);
     }
 
     @Override
@@ -71,13 +71,13 @@ final class FakeUnderObjects implements ClusterObjects {
         if (known.isEmpty()) {
             note("get", kind);
         }
-        Optional<ClusterObject> seen = known.or(() -> look(kind, name));
+        Optional<ClusterObject> seen = known.or(() -> readStored(kind, name));
         if (!condition.test(seen)) {
             note("watch", kind);
         }
         while (!condition.test(seen) && world.time().nanoTime() < deadline) {
             world.time().pause(poll(world.time().nanoTime() - begun));
-            Optional<ClusterObject> now = look(kind, name);
+            Optional<ClusterObject> now = readStored(kind, name);
             boolean unwatched = now.filter(
                             object -> object.label(ObjectMetadata.TENANT_LABEL).isEmpty())
                     .isPresent();
@@ -101,7 +101,7 @@ final class FakeUnderObjects implements ClusterObjects {
         return ended.test(await(object.kind(), object.name(), Optional.of(object), limit, ended));
     }
 
-    private Optional<ClusterObject> look(Kind kind, String name) {
+    private Optional<ClusterObject> readStored(Kind kind, String name) {
         return cluster.read(() -> world.get(kind, name));
     }
 

@@ -97,15 +97,15 @@ final class FakeUnderPods implements Pods {
     @Override
     public void write(Lease lease, String pod, TenantPki authorities, List<TenantObject> objects) {
         objects.forEach(object -> cluster.write(lease, () -> {
-            tell(pod, object);
+            storeObject(pod, object);
             return true;
         }));
     }
 
     @Override
-    public void tell(String pod, TenantPki authorities, List<TenantObject> objects) {
+    public void writeWithoutLease(String pod, TenantPki authorities, List<TenantObject> objects) {
         objects.forEach(object -> cluster.read(() -> {
-            tell(pod, object);
+            storeObject(pod, object);
             return true;
         }));
     }
@@ -138,7 +138,7 @@ final class FakeUnderPods implements Pods {
                         .orElseGet(() -> objects.send(method, path, body, headers));
     }
 
-    private void tell(String pod, TenantObject object) {
+    private void storeObject(String pod, TenantObject object) {
         cluster.world().note(object.path(), object.json());
         cluster.world()
                 .get(Kind.POD, pod)

@@ -46,7 +46,7 @@ final class UnderBudgets {
             status.put(HEALTHY, healthy);
             status.put(DESIRED, desired);
             status.put(ALLOWED, Math.max(0, healthy - desired));
-            world.entries().tell(budget, status);
+            world.entries().writeStatus(budget, status);
         });
     }
 

@@ -97,9 +97,10 @@ final class UnderControllers {
             old.forEach(world.entries()::remove);
             old.clear();
         }
-        old.forEach(pod -> pods.tell(pod, pods.isUp(pod)));
-        List<ClusterObject> ready =
-                fresh.stream().filter(pod -> pods.tell(pod, pods.isUp(pod))).toList();
+        old.forEach(pod -> pods.writeReadiness(pod, pods.isUp(pod)));
+        List<ClusterObject> ready = fresh.stream()
+                .filter(pod -> pods.writeReadiness(pod, pods.isUp(pod)))
+                .toList();
         int available = (int)
                 ready.stream().filter(pod -> pods.isAvailable(pod, deployment)).count();
         // This simulates a rolling update with maxSurge 1 and maxUnavailable 0. One old pod is removed for each new
@@ -119,12 +120,12 @@ final class UnderControllers {
             made += refusal.isEmpty() ? 1 : 0;
         }
         refusal.ifPresent(why -> pods.tellFailedCreate(REPLICA_SET, replicaSet, "Error creating: " + why));
-        tell(deployment, new Counts(made, left, ready.size(), available), refusal);
+        writeStatus(deployment, new Counts(made, left, ready.size(), available), refusal);
     }
 
     private record Counts(long updated, long old, long ready, long available) {}
 
-    private void tell(ClusterObject deployment, Counts counts, Optional<String> refusal) {
+    private void writeStatus(ClusterObject deployment, Counts counts, Optional<String> refusal) {
         Map<String, Object> status = new LinkedHashMap<>();
         status.put("observedGeneration", deployment.number("metadata", "generation"));
         status.put("replicas", counts.updated() + counts.old());
@@ -143,7 +144,7 @@ final class UnderControllers {
                                 "FailedCreate",
                                 "message",
                                 why))));
-        world.entries().tell(deployment, status);
+        world.entries().writeStatus(deployment, status);
     }
 
     /**

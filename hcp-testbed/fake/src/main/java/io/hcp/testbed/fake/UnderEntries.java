@@ -151,7 +151,7 @@ final class UnderEntries {
     }
 
     /** Stores the status that a controller reports for an object, unless the object already has that status. */
-    void tell(ClusterObject object, Map<String, Object> status) {
+    void writeStatus(ClusterObject object, Map<String, Object> status) {
         if (!status.equals(object.object("status"))) {
             place(object.with(status, "status"));
         }

@@ -252,7 +252,7 @@ public final class UnderPods {
     }
 
     /** Writes a pod's status as the kubelet does, and returns {@code ready}. */
-    boolean tell(ClusterObject pod, boolean ready) {
+    boolean writeReadiness(ClusterObject pod, boolean ready) {
         Map<String, Object> status = status(pod, ready);
         if (!status.equals(pod.object("status"))) {
             world.entries().place(pod.with(status, "status"));

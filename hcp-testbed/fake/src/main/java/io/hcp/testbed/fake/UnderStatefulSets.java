@@ -89,7 +89,7 @@ final class UnderStatefulSets {
                                 "Create Pod %s in StatefulSet %s failed error: %s".formatted(name, set.name(), why)));
             }
         }
-        tell(set, desired, hash);
+        writeStatus(set, desired, hash);
     }
 
     private static int ordinal(ClusterObject pod) {
@@ -141,7 +141,7 @@ final class UnderStatefulSets {
     }
 
     /** Writes the status of a StatefulSet and its pods. An etcd pod is only ready if its etcd cluster has a quorum. */
-    private void tell(ClusterObject set, int desired, String hash) {
+    private void writeStatus(ClusterObject set, int desired, String hash) {
         List<ClusterObject> members = pods.of(set);
         bindClaims(members);
         world.ownEtcds().settle(set, members.stream().filter(pods::isUp).toList(), claims(set, desired));
@@ -151,7 +151,7 @@ final class UnderStatefulSets {
         status.put(
                 "readyReplicas",
                 members.stream()
-                        .filter(pod -> pods.tell(
+                        .filter(pod -> pods.writeReadiness(
                                 pod, pods.isUp(pod) && world.ownEtcds().serves(set.name(), pod)))
                         .count());
         status.put(
@@ -162,7 +162,7 @@ final class UnderStatefulSets {
         status.put("updateRevision", hash);
         // With the OnDelete strategy, Kubernetes never updates currentRevision.
         status.put("currentRevision", set.text("status", "currentRevision").orElse(hash));
-        world.entries().tell(set, status);
+        world.entries().writeStatus(set, status);
     }
 
     /** Returns the UID of each etcd member's PersistentVolumeClaim, by pod name. */

@@ -244,7 +244,9 @@ final class ClusterTenant implements EngineTenant {
     @Override
     public void write(List<TenantObject> objects) {
         base.resource.require();
-        base.cluster.pods().tell(base.apiServers.knownReadyPod(), base.certificates.authorities(), objects);
+        base.cluster
+                .pods()
+                .writeWithoutLease(base.apiServers.knownReadyPod(), base.certificates.authorities(), objects);
     }
 
     @Override

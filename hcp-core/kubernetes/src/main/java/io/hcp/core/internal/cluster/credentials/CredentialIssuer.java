@@ -52,7 +52,7 @@ record CredentialIssuer(Pods pods, ServingTenant tenant, CredentialRequest reque
                 tenant.authorities(),
                 expiry,
                 labels());
-        pods.tell(tenant.pod(), tenant.authorities(), tokenResources.objects());
+        pods.writeWithoutLease(tenant.pod(), tenant.authorities(), tokenResources.objects());
         JoinToken token = tokenResources.token();
         return new IssuedCredential(
                 Map.of("token", token.token(), "command", token.command(), "cloud-init", token.cloudInit()), expiry);

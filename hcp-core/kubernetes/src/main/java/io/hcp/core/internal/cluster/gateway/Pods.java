@@ -96,7 +96,7 @@ public interface Pods extends AutoCloseable {
      *
      * @throws HcpException with kind {@code TENANT_API} if the API server refuses or does not respond
      */
-    void tell(String pod, TenantPki authorities, List<TenantObject> objects);
+    void writeWithoutLease(String pod, TenantPki authorities, List<TenantObject> objects);
 
     /** Returns a client for the API server in a pod. The client reuses an open connection, and need not be closed. */
     TenantConnection connect(String pod, TenantPki authorities);

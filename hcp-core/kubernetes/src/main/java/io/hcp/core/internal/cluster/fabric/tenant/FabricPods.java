@@ -215,11 +215,11 @@ public final class FabricPods implements Pods {
     @Override
     public void write(Lease lease, String pod, TenantPki authorities, List<TenantObject> objects) {
         FabricLeases.checkToMake(lease);
-        tell(pod, authorities, objects);
+        writeWithoutLease(pod, authorities, objects);
     }
 
     @Override
-    public void tell(String pod, TenantPki authorities, List<TenantObject> objects) {
+    public void writeWithoutLease(String pod, TenantPki authorities, List<TenantObject> objects) {
         PodConnection connection = requireConnection(pod, authorities);
         connection.tenant.write(connection.health.url("/"), objects);
     }
