@@ -31,7 +31,7 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
                             steps.revert(state),
                             "the upgrade to " + state.next() + " has failed: "
                                     + state.problem().orElseThrow()),
-                    plan -> plan.add(steps.endRollback(state), "the release is not tried again until the user asks"),
+                    plan -> planEndOfRollback(plan, state),
                     isRevoking(stored) ? Position.LAST : Position.WHEN_READY,
                     blockers);
         }
@@ -97,6 +97,13 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
         if (upgrade.start() == Start.RECORD_FIRST) {
             plan.add(steps.begin(upgrade), "etcd already has the new version, so no rollback is possible");
         }
+    }
+
+    private void planEndOfRollback(ClusterPlanBuilder plan, UpgradeState state) {
+        plan.add(
+                rollouts.readiness().awaitReplacement(false).qualified("after rollback"),
+                "until no replica of the failed release is left");
+        plan.add(steps.endRollback(state), "the release is not tried again until the user asks");
     }
 
     private void planRollouts(ClusterPlanBuilder plan, PendingUpgrade upgrade) {
