@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -179,7 +180,10 @@ class StagedUpgradeE2E {
                         .endSpec()
                         .build());
         quota.create();
-        await().atMost(LIMIT).until(() -> quota.get().getStatus() != null);
+        await().atMost(LIMIT)
+                .until(() -> Optional.ofNullable(quota.get().getStatus())
+                        .filter(status -> status.getUsed().containsKey("pods"))
+                        .isPresent());
         assertFails(hcp, Upgrade.to(LAST), "exceeded quota");
         quota.delete();
     }
