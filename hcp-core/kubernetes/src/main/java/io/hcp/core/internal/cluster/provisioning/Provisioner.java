@@ -62,7 +62,7 @@ public record Provisioner(
         ClusterPlanBuilder plan = new ClusterPlanBuilder(spec, desired, observer.withAdmission(observed, desired));
         StepPlan<ClusterStep> steps = planner.plan(kind, plan, requested);
         if (steps.plan().obstacles().isEmpty()) {
-            DataRecords.requireNoLeftCopy(stored.secrets(), spec, record -> true);
+            DataRecords.requireNoOrphanedRecord(stored.secrets(), spec, record -> true);
         }
         return new ClusterPlan(steps, changesSeen, silence);
     }

@@ -137,7 +137,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
         return Obstacles.damagedKeys(
                 name(),
                 observed().damagedKeys(),
-                "restore their Secrets from a backup, or restore a snapshot of the tenant, which has them, under another name, or in place once damaged Secrets are deleted:"
+                "restore their Secrets from a backup; or restore a snapshot, either under another name or in place after you delete the damaged Secrets:"
                         + " encrypted objects cannot be read without their key");
     }
 

@@ -83,7 +83,7 @@ public record RestoreProgress(Optional<String> unfinished, Optional<Instant> com
     }
 
     /** Returns whether the custom resource is from before the last restore completed. */
-    public boolean isUnknownTo(ClusterObject tenant) {
+    public boolean completedAfter(ClusterObject tenant) {
         return completedAt.isPresent() && isAfter(of(new TenantResource(tenant)));
     }
 

@@ -229,12 +229,12 @@ public record UpgradeState(
         return new UpgradeState(request, reached, List.of(), tried, problem, inSpec, failed, formerRevision);
     }
 
-    /** Returns the custom resource of a tenant that goes back to a snapshot. The version it leaves counts as failed. */
-    public static ClusterObject backAtSnapshot(
-            ClusterObject tenant, KubernetesVersion left, KubernetesVersion reached) {
+    /** Returns the custom resource of a tenant that goes back to a snapshot. The versions it leaves count as failed. */
+    public static ClusterObject withSnapshotRollback(
+            ClusterObject tenant, List<KubernetesVersion> left, KubernetesVersion reached) {
         Optional<UpgradeState> last = stored(tenant);
         List<KubernetesVersion> failed = Stream.concat(
-                        last.stream().flatMap(state -> state.failed.stream()), Stream.of(left))
+                        last.stream().flatMap(state -> state.failed.stream()), left.stream())
                 .toList();
         return new UpgradeState(
                         last.flatMap(UpgradeState::request),

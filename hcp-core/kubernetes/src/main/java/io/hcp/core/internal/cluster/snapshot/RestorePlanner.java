@@ -168,7 +168,7 @@ public record RestorePlanner(
                                 .tenantId()
                                 .equals(head.tenant().spec().tenantId())))
                 .ifPresent(record -> restoration.requireFits(record, keys(record, head)));
-        requireNoLeftRecord(stored, head);
+        requireNoOrphanedRecord(stored, head);
         requireGenerations(stored.secrets(), head);
         TenantControlPlane spec = restoration.targetSpec(
                 reader.names().tenant(), known.map(record -> withoutUpgrade(record, stored, head)));
@@ -200,7 +200,8 @@ public record RestorePlanner(
     }
 
     /**
-     * Returns the tenant's key files. A key that the tenant lists or has withdrawn is taken from the snapshot if its Secret does not exist, unless the data record has another fingerprint for it.
+     * Returns the tenant's key files. A key that the tenant lists or has withdrawn is taken from the snapshot if its
+     * Secret does not exist, unless the data record has another fingerprint for it.
      */
     private SortedMap<String, Octets> keys(TenantRecord record, SnapshotHead head) {
         TenantSecrets secrets = reader.cache().readSecrets();
@@ -253,12 +254,12 @@ public record RestorePlanner(
     }
 
     /** Throws if only the data record is left of the tenant, and it needs keys or a version that the snapshot lacks. */
-    private static void requireNoLeftRecord(StoredTenant stored, SnapshotHead head) {
+    private static void requireNoOrphanedRecord(StoredTenant stored, SnapshotHead head) {
         if (stored.resource().isPresent()) {
             return;
         }
         TenantRecord tenant = head.tenant();
-        DataRecords.requireNoLeftCopy(
+        DataRecords.requireNoOrphanedRecord(
                 stored.secrets(),
                 tenant.spec(),
                 record -> progress(head).lacksChangesOf(record.keys())

@@ -27,6 +27,7 @@ import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.EncryptionRules;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** The steps of a restore. An interrupted restore is not resumed: the next restore clears the partial data. */
@@ -82,14 +83,7 @@ public record RestoreSteps(
                                 .map(upgrade -> upgrade.ended().on(object))
                                 .orElse(object));
             }
-            if (resource.known()
-                    .flatMap(tenant -> UpgradeState.inProgress(tenant.object()))
-                    .isEmpty()) {
-                // The restored data may need a newer version, from which there is no rollback.
-                KubernetesVersion version = context.plannedSpec().kubernetesVersion();
-                data.records()
-                        .change(lease, record -> record.needsNewerThan(version) ? record : record.withVersion(version));
-            }
+            raiseVersion(context);
             if (goesBack(context)) {
                 lowerVersion(context, restoration);
             }
@@ -98,6 +92,19 @@ public record RestoreSteps(
             spec.removeRetentionNote(lease);
             return "restoring " + restoration.head().id();
         });
+    }
+
+    /** The restored data may need a newer version, from which there is no rollback. */
+    private void raiseVersion(StepContext context) {
+        if (resource.known()
+                .flatMap(tenant -> UpgradeState.inProgress(tenant.object()))
+                .isEmpty()) {
+            KubernetesVersion version = context.plannedSpec().kubernetesVersion();
+            data.records()
+                    .change(
+                            context.lease(),
+                            record -> record.needsNewerThan(version) ? record : record.withVersion(version));
+        }
     }
 
     private static boolean goesBack(StepContext context) {
@@ -117,11 +124,12 @@ public record RestoreSteps(
         if (resource.present().isPresent()) {
             resource.edit(context.lease(), object -> RestoreProgress.begun(object, clock.serverTime()));
             if (restoration.source().rollsBack()) {
-                KubernetesVersion left =
-                        context.plan().from().orElseThrow().spec().kubernetesVersion();
+                TenantRecord from = context.plan().from().orElseThrow();
+                List<KubernetesVersion> left = List.of(
+                        from.servedSpec().kubernetesVersion(), from.spec().kubernetesVersion());
                 resource.edit(
                         context.lease(),
-                        object -> UpgradeState.backAtSnapshot(object, left, former.kubernetesVersion()));
+                        object -> UpgradeState.withSnapshotRollback(object, left, former.kubernetesVersion()));
             }
             resource.editRecord(
                     context.lease(),
@@ -180,6 +188,7 @@ public record RestoreSteps(
                     RotationText.of(files).map(RotationState::number).orElse(1));
             encryptionKeys.importMissing(
                     context.lease(), resource.record().encryption().storedKeys(), files);
+            raiseVersion(context); // The record could not be changed while the CA Secret was missing.
             return created;
         });
     }

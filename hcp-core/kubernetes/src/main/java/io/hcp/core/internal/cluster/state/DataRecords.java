@@ -141,7 +141,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
     }
 
     /** Throws if the cluster CA is gone, but a Secret still has a record of this tenant that matches the predicate. */
-    public static void requireNoLeftCopy(
+    public static void requireNoOrphanedRecord(
             TenantSecrets secrets, TenantControlPlane spec, Predicate<DataRecord> wouldBeUndone) {
         for (ClusterObject copy : secrets.recordCopies()) {
             if (secrets.clusterAuthority().isEmpty()
@@ -153,7 +153,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                         ErrorKind.BLOCKED,
                         "the CA Secrets of tenant \"%s\" are missing, and %s records keys or a version that would be lost"
                                 .formatted(spec.name(), copy.id()),
-                        "restore the TenantControlPlane and its other Secrets from a backup, or restore a snapshot that was taken after the last rotation and upgrade. To continue with new keys, or with those of an older snapshot even if they were revoked: kubectl delete secret "
+                        "restore the TenantControlPlane and its other Secrets from a backup, or restore a snapshot that was taken after the last rotation, upgrade and restore. To continue with new keys, or with those of an older snapshot even if they were revoked: kubectl delete secret "
                                 + copy.name());
             }
         }

@@ -75,7 +75,7 @@ record KnownDataRecord(
         ClusterObject stated = withState(record.lastRestore().correct(tenant), record, present);
         ClusterObject corrected = withUnfinishedUpgrade(withoutOvertakenUpgrade(stated, record), record);
         return record.version()
-                .filter(any -> record.lastRestore().isUnknownTo(tenant))
+                .filter(any -> record.lastRestore().completedAfter(tenant))
                 .map(restored -> withoutRolledBackVersion(corrected, restored))
                 .orElse(corrected);
     }
@@ -86,7 +86,8 @@ record KnownDataRecord(
         return RunningVersion.committed(resource)
                 .filter(claimed -> claimed.compareTo(restored) > 0)
                 .flatMap(claimed -> resource.recordAnnotation()
-                        .map(state -> UpgradeState.backAtSnapshot(tenant, claimed, restored)
+                        .filter(state -> state.restoring().isEmpty())
+                        .map(state -> UpgradeState.withSnapshotRollback(tenant, List.of(claimed), restored)
                                 .withAnnotation(
                                         TenantResource.RECORD_ANNOTATION,
                                         state.withServedVersion(restored).text())))

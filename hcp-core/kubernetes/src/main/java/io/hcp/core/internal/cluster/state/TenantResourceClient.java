@@ -331,7 +331,7 @@ public final class TenantResourceClient {
     }
 
     private ClusterObject storeStatus(Lease lease, ClusterObject changed) {
-        // A left-over record must end when the user deletes its Secret, so it gets no copy in the status.
+        // Do not copy an orphaned record to the status, or deleting its Secret would not unblock the tenant.
         Optional<String> record = dataRecord()
                 .filter(known -> known.counter() > 0 && copies().isOnCaSecret())
                 .map(DataRecord::text);

@@ -121,4 +121,21 @@ class PodsRecordSecretTest extends EncryptedPods {
         assertThat(object(OWN).text("status", "phase")).contains("Ready");
         assertThat(encryptionKeys()).containsExactly("secretbox-1");
     }
+
+    @Test
+    void restore_snapshotHasANewerVersionThanTheOrphanedRecord_recordsThatVersion() {
+        SnapshotFile older = keptSnapshot();
+        upgrade("1.37.2");
+        SnapshotFile newer = keptSnapshot();
+        with(hcp -> hcp.upgrades().rollBack("acme", older).awaitReady(LIMIT));
+        loseAllButTheRecord();
+
+        restore("acme", newer);
+
+        assertThat(DataRecord.on(object("Secret acme-ca"))
+                        .flatMap(DataRecord::version)
+                        .map(Object::toString))
+                .contains("1.37.2");
+        assertIsWhole();
+    }
 }

@@ -108,7 +108,7 @@ class PodsRemediesTest extends RemediedPods {
         world.destroy(ENCRYPTION_KEY);
 
         assertThat(refused(ErrorKind.PKI_DAMAGED, this::reconcile))
-                .contains("restore a snapshot of the tenant, which has them, under another name");
+                .contains("restore a snapshot, either under another name");
         restore("copy", snapshot);
 
         assertThat(object("Secret copy-encryption-secretbox-1").object("data")).isEqualTo(before);

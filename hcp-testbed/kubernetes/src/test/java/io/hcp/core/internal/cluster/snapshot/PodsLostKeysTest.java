@@ -43,7 +43,7 @@ class PodsLostKeysTest extends EncryptedPods {
         bringBack(damaged);
 
         assertThat(refused(ErrorKind.PKI_DAMAGED, () -> restore("acme", snapshot)))
-                .contains("once damaged Secrets are deleted");
+                .contains("after you delete the damaged Secrets");
         world.destroy(FIRST_KEY);
         restore("acme", snapshot);
 

@@ -192,6 +192,7 @@ class PodsRollBackTest extends EncryptedPods {
     void reconcile_gitOpsSetsTheVersionAgainAfterARollBack_waitsUntilTheUserAsks() {
         SnapshotFile snapshot = keptSnapshot();
         upgrade("1.36.3");
+        edit(OWN, tenant -> tenant.with("1.37.2", "spec", "kubernetes", "version"));
         rollBack(snapshot);
 
         edit(OWN, tenant -> tenant.with("1.36.3", "spec", "kubernetes", "version"));
