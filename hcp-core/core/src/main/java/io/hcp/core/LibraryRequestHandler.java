@@ -42,9 +42,10 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
     }
 
     @Override
-    public Operation restore(String tenant, String file, String identity, Optional<String> digest) {
+    public Operation restore(String tenant, String file, String identity, Optional<String> digest, Runnable confirm) {
         return snapshots()
                 .restore(hcp, tenant, file, path -> {
+                    confirm.run();
                     SnapshotFile snapshot = SnapshotFile.of(path, identity);
                     return digest.map(snapshot::withDigest).orElse(snapshot);
                 })

@@ -120,4 +120,12 @@ class FoundCombinationsTest {
                 .contains("version 1.35.9", "revoking", "UPGRADE TenantOperation")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    void restoreRequest_retriedWhileTheTenantIsDeleted_doesNotCreateItAgain() {
+        assertThat(
+                        run(
+                                "201155,ONE_MEMBER,DELETE,KUBECTL_SNAPSHOT:0:8000,REQUESTS_FROM_BACKUP:7213:1000,KUBECTL_RESTORE:11:300,CHANGE_FEATURE:6766:1000,FAULT:6741:0,KUBECTL_SNAPSHOT:9925:3000,DELETE:3006:8000"))
+                .contains("KUBECTL_RESTORE", "DELETE");
+    }
 }

@@ -93,8 +93,10 @@ public abstract class RequestedPods extends MaintainedPods {
         }
 
         @Override
-        public Operation restore(String tenant, String file, String identity, Optional<String> digest) {
+        public Operation restore(
+                String tenant, String file, String identity, Optional<String> digest, Runnable confirm) {
             Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run);
+            confirm.run();
             return hcp.restore(
                             tenant,
                             SnapshotFile.of(directory.resolve(file), identity).withDigest(digest.orElseThrow()))

@@ -118,7 +118,7 @@ record RequestedWork(
             return; // An earlier attempt started this restore, so resume it.
         }
         outcome.flatMap(ended -> ended.object().text("status", "endedAt"))
-                .or(() -> new RestoreTarget(cluster, lease).completedAt(request))
+                .or(() -> target().completedAt(request))
                 .or(() -> tenant(request)
                         .flatMap(resource -> DoneOperations.doneAt(resource, request)
                                 .or(() -> DoneOperations.begunAt(resource, request)
@@ -131,6 +131,10 @@ record RequestedWork(
                                     .formatted(request.tenant(), end),
                             "to restore again and overwrite the data written since then, create a TenantOperation with a different name");
                 });
+    }
+
+    private RestoreTarget target() {
+        return new RestoreTarget(cluster, lease);
     }
 
     private Optional<ClusterObject> tenant(Request request) {
@@ -181,17 +185,16 @@ record RequestedWork(
                 .flatMap(start -> tenant(request).flatMap(resource -> restoredSince(resource, start)))
                 .isPresent();
         if (!done) {
-            boolean creates = !new RestoreTarget(cluster, lease).require(request);
+            Optional<String> uid = target().require(request);
             Optional<String> moment = request.asked("restore", "moment");
             if (moment.isPresent()) {
-                await(
-                        request,
-                        requestHandler.restore(
-                                request.tenant(), Instant.parse(moment.get()), () -> requireAsked(request)),
-                        begun,
-                        creates);
+                Operation work = requestHandler.restore(request.tenant(), Instant.parse(moment.get()), () -> {
+                    requireAsked(request);
+                    target().requireUnchanged(request, uid);
+                });
+                await(request, work, begun, uid.isEmpty());
             } else {
-                restoreSnapshot(request, begun, creates);
+                restoreSnapshot(request, begun, uid);
             }
         }
         String end = cluster.serverTime(time.instant()).toString();
@@ -200,8 +203,8 @@ record RequestedWork(
     }
 
     private void noteDone(Request request, String end) {
-        new RestoreTarget(cluster, lease).edit(request, resource -> DoneOperations.with(resource, request, end));
-        new RestoreTarget(cluster, lease).recordCompletion(request, end);
+        target().edit(request, resource -> DoneOperations.with(resource, request, end));
+        target().recordCompletion(request, end);
     }
 
     private void requireAsked(Request request) {
@@ -227,7 +230,7 @@ record RequestedWork(
      * Restores the tenant from a TenantSnapshot. Holds the snapshot's Lease meanwhile, so that no process deletes the
      * snapshot.
      */
-    private void restoreSnapshot(Request request, Consumer<Operation> begun, boolean creates) {
+    private void restoreSnapshot(Request request, Consumer<Operation> begun, Optional<String> uid) {
         String name = request.asked("restore", "snapshot").orElse("");
         String secret = request.asked("restore", "identity", "secretName").orElse("");
         // Check the snapshot first. If it is still being taken, this gives a clearer error than its held Lease.
@@ -238,7 +241,9 @@ record RequestedWork(
             ClusterObject snapshot = completedSnapshot(name);
             String file = snapshot.text("status", "file").orElseThrow();
             Optional<String> digest = snapshot.text("status", "digest");
-            await(request, requestHandler.restore(request.tenant(), file, identity, digest), begun, creates);
+            Operation work = requestHandler.restore(
+                    request.tenant(), file, identity, digest, () -> target().requireUnchanged(request, uid));
+            await(request, work, begun, uid.isEmpty());
         } finally {
             kept.close();
         }
@@ -267,7 +272,7 @@ record RequestedWork(
             if (note(
                     request,
                     found -> found.begun(cluster.serverTime(work.report().begun())))) {
-                new RestoreTarget(cluster, lease).recordStart(request, work, creates, time);
+                target().recordStart(request, work, creates, time);
                 recorded = true;
             }
         } finally {

@@ -31,22 +31,39 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
 
     /**
      * Throws if the tenant was deleted since the first attempt. Otherwise records the tenant's UID on the request, and
-     * returns whether the tenant exists.
+     * returns it. A tenant that is being deleted counts as missing.
      */
-    boolean require(Request request) {
-        Optional<String> present =
-                cluster.objects().get(Kind.TENANT, request.tenant()).flatMap(ClusterObject::uid);
+    Optional<String> require(Request request) {
+        Optional<String> present = uid(request);
         Optional<String> recorded = request.object().annotation(UID);
         if (request.begun().isPresent() && recorded.isPresent() && !recorded.equals(present)) {
-            throw new HcpException(
-                    ErrorKind.NOT_FOUND,
-                    "tenant \"" + request.tenant() + "\" was deleted while it was being restored",
-                    "to restore it anyway, create a TenantOperation with a different name");
+            throw deleted(request);
         }
         if (!recorded.equals(present)) {
             record(request, present);
         }
-        return present.isPresent();
+        return present;
+    }
+
+    /** Throws if the tenant that {@link #require} found was deleted since, for example during a long download. */
+    void requireUnchanged(Request request, Optional<String> found) {
+        if (found.isPresent() && !found.equals(uid(request))) {
+            throw deleted(request);
+        }
+    }
+
+    private Optional<String> uid(Request request) {
+        return cluster.objects()
+                .get(Kind.TENANT, request.tenant())
+                .filter(tenant -> !tenant.isDeleting())
+                .flatMap(ClusterObject::uid);
+    }
+
+    private static HcpException deleted(Request request) {
+        return new HcpException(
+                ErrorKind.NOT_FOUND,
+                "tenant \"" + request.tenant() + "\" was deleted while it was being restored",
+                "to restore it anyway, create a TenantOperation with a different name");
     }
 
     /**
