@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.deletion.LastSnapshot;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.record.RunningVersion;
@@ -32,6 +33,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -49,10 +51,13 @@ public record Snapshots(
         SpecResolver resolver) {
     public TenantSnapshot take(OutputStream target, String recipient) throws IOException {
         TenantRecord stored = requireWhole();
-        return connections.withKeys(stored.spec(), keys -> {
+        Optional<String> caUid = cache.caSecret().flatMap(ClusterObject::uid);
+        TenantSnapshot taken = connections.withKeys(stored.spec(), keys -> {
             TenantRecord before = stored.withEncryption(data.keysForSnapshot(keys, stored.encryption()));
             return keys.write(revision -> head(revision, before), recipient, target);
         });
+        requireSameTenant(caUid);
+        return taken;
     }
 
     /**
@@ -71,7 +76,8 @@ public record Snapshots(
                         "tenant \"" + tenant.name()
                                 + "\" has a dedicated etcd, which does not support point-in-time recovery",
                         "take snapshots, or keep the tenant in a PostgreSQL cluster with a backup"));
-        return stores.<TenantSnapshot, IOException>past(
+        Optional<String> caUid = cache.caSecret().flatMap(ClusterObject::uid);
+        TenantSnapshot taken = stores.<TenantSnapshot, IOException>past(
                 store,
                 moment,
                 tenant.tenantId().orElseThrow(),
@@ -80,6 +86,23 @@ public record Snapshots(
                                 revision -> headWith(revision, withAllKeys(requireWhole(TenantRecord::asRestored))),
                                 recipient,
                                 target));
+        requireSameTenant(caUid);
+        return taken;
+    }
+
+    /**
+     * A snapshot holds no lease, so the tenant can be deleted and created again meanwhile. The snapshot would then have
+     * the data of one tenant and the keys of the other. The cluster CA's Secret lives as long as the data.
+     */
+    private void requireSameTenant(Optional<String> caUid) {
+        TenantSecrets secrets = cache.readSecrets();
+        if (!secrets.clusterAuthority().flatMap(ClusterObject::uid).equals(caUid)) {
+            throw new HcpException(
+                    ErrorKind.CONFLICT,
+                    "tenant \"%s\" or its CA Secret was deleted while the snapshot was taken"
+                            .formatted(secrets.names().tenant()),
+                    "discard the output, and take another snapshot if the tenant exists");
+        }
     }
 
     private TenantRecord withAllKeys(TenantRecord tenant) {

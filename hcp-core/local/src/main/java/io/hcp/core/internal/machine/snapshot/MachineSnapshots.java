@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.engine.Ids;
 import io.hcp.core.internal.gateway.Machine;
@@ -35,7 +36,21 @@ public record MachineSnapshots(
         RandomGenerator random,
         Optional<SnapshotShelf> shelf) {
     public TenantSnapshot take(OutputStream target, String recipient) throws IOException {
-        return data().write(this::head, recipient, target);
+        TenantData data = data();
+        Optional<Octets> ca = clusterCa();
+        TenantSnapshot taken = data.write(this::head, recipient, target);
+        if (!clusterCa().equals(ca)) {
+            // A snapshot holds no lease. It could have the data of one tenant and the keys of its successor.
+            throw new HcpException(
+                    ErrorKind.CONFLICT,
+                    "the tenant was deleted while the snapshot was taken",
+                    "discard the output, and take another snapshot if the tenant exists");
+        }
+        return taken;
+    }
+
+    private Optional<Octets> clusterCa() {
+        return Optional.ofNullable(gateways.storage().secrets().get("pki/ca.crt"));
     }
 
     private TenantData data() {
