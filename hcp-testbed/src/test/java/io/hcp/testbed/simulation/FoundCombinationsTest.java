@@ -136,4 +136,13 @@ class FoundCombinationsTest {
                                 "300532,PASSWORDS,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,SUSPEND:5452:0,DELETE_BY_PLAN:6123:60000,KUBECTL_FOREIGN_SECRET:3636:300,CREATE:7231:0,KUBECTL_APPLY:6574:1000,KUBECTL_DELETE_REQUEST:6018:1000,KUBECTL_EDIT_OBJECT:288:60000,ROTATE:5852:180000,CHANGE_DATA_STORE:7240:300,FAULT:6909:8000"))
                 .contains("SUSPEND", "DELETE_BY_PLAN", "CREATE");
     }
+
+    @Test
+    @Tag("remedy")
+    void restore_duringARecoveryThatHasAddedALearner_foundsANewEtcd() {
+        assertThat(
+                        run(
+                                "401677,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_APPLY:2699:8000,LOSE_VOLUME:241:0,LOSE_VOLUME:6179:60000,CHANGE_FEATURE:2263:8000,KUBECTL_DELETE_CLAIM:3720:60000,BUCKET:7265:3000,RESTART_CONTAINER:9219:3000"))
+                .contains("remedy: recover from a member", "remedy: restore a snapshot");
+    }
 }

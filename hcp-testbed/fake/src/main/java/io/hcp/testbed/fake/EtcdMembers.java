@@ -58,7 +58,10 @@ final class EtcdMembers {
      */
     boolean awaitsFounder(String peerUrl, Set<String> reported) {
         return founders.equals(reported)
-                && find(peerUrl).filter(member -> member.clientUrls().isEmpty()).isPresent();
+                && find(peerUrl)
+                        .filter(member -> member.id() <= founders.size())
+                        .filter(member -> member.clientUrls().isEmpty())
+                        .isPresent();
     }
 
     /**
