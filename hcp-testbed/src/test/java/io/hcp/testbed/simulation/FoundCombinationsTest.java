@@ -145,4 +145,12 @@ class FoundCombinationsTest {
                                 "401677,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_APPLY:2699:8000,LOSE_VOLUME:241:0,LOSE_VOLUME:6179:60000,CHANGE_FEATURE:2263:8000,KUBECTL_DELETE_CLAIM:3720:60000,BUCKET:7265:3000,RESTART_CONTAINER:9219:3000"))
                 .contains("remedy: recover from a member", "remedy: restore a snapshot");
     }
+
+    @Test
+    void olderCopy_justBeforeARestoreCompletes_servesTheRestoredData() {
+        assertThat(
+                        run(
+                                "401469,ONE_MEMBER,RETAIN,KUBECTL_SNAPSHOT:0:8000,INSPECT:2123:300,CHANGE_DATA_STORE:4561:3000,APPLY:5297:0,ENCRYPT:93:3000,LOSE_VOLUME:5683:8000,CHANGE_FEATURE:1310:20000,CHANGE_DATA_STORE:7256:20000,KUBECTL_COPY_NEIGHBOUR:3826:300,RESTORE:6239:8000,OLDER_COPY:3431:300"))
+                .contains("RESTORE of", "OLDER_COPY EVERYTHING");
+    }
 }

@@ -60,7 +60,7 @@ final class Model {
     /** The snapshot that the custom resource names. It differs from {@link #restoring} in an older copy. */
     private Optional<String> marker = Optional.empty();
 
-    private Optional<String> begunAt = Optional.empty();
+    private List<Optional<String>> markerTimes = List.of();
     private int requestedRestores;
     private int deletions;
     private boolean mayHaveLostData;
@@ -116,7 +116,7 @@ final class Model {
         keys.olderCopyRestored();
         // The copy may have the marker of a restore that has ended since, or lack that of an unfinished one.
         marker = restoreMarker();
-        begunAt = tenant().flatMap(resource -> resource.annotation(RESTORE_BEGUN_AT));
+        markerTimes = restoreTimes();
     }
 
     void restoreRequested() {
@@ -280,14 +280,21 @@ final class Model {
                 .flatMap(RecordAnnotation::restoring);
     }
 
+    /** If an older copy has replaced the marker, only these times show that a restore has begun or completed. */
+    private List<Optional<String>> restoreTimes() {
+        return Stream.of(RESTORE_BEGUN_AT, "hcp.io/restored-at")
+                .map(name -> tenant().flatMap(resource -> resource.annotation(name)))
+                .toList();
+    }
+
     private void followRestore() {
         Optional<String> now = restoreMarker();
-        Optional<String> begun = tenant().flatMap(resource -> resource.annotation(RESTORE_BEGUN_AT));
-        if (now.equals(marker) && begun.equals(begunAt)) {
+        List<Optional<String>> times = restoreTimes();
+        if (now.equals(marker) && times.equals(markerTimes)) {
             return;
         }
         marker = now;
-        begunAt = begun;
+        markerTimes = times;
         if (now.isPresent() && !now.equals(restoring)) {
             Violation.require(
                     restoring.isPresent() || requestedRestores-- > 0,
