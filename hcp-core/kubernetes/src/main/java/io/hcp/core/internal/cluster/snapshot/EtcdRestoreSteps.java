@@ -6,6 +6,7 @@ import io.hcp.core.internal.cluster.deletion.PodRemoval;
 import io.hcp.core.internal.cluster.etcd.EtcdSteps;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
@@ -41,6 +42,8 @@ public record EtcdRestoreSteps(
             claims.forEach(claim -> reader.cache().delete(context.lease(), claim));
             claims.forEach(this::awaitEnd);
             status.replaceVolumes(context.lease(), List.of());
+            // The member that the user chose for a recovery no longer exists.
+            reader.resource().edit(context.lease(), TenantResource::recovered);
             return "no volume is left";
         });
     }

@@ -149,4 +149,16 @@ class PodsOlderRestoreTest extends EncryptedPods {
 
         assertIsWhole();
     }
+
+    @Test
+    void restore_recoveryFromAMemberWasRequested_endsThatRequest() {
+        create(ACME);
+        SnapshotFile snapshot = snapshot();
+        edit(OWN, tenant -> tenant.withAnnotation(TenantResource.RECOVER_FROM, "data-acme-etcd-0"));
+
+        restore("acme", snapshot);
+
+        assertThat(object(OWN).annotation(TenantResource.RECOVER_FROM)).isEmpty();
+        assertIsWhole();
+    }
 }
