@@ -95,7 +95,8 @@ public interface ControlPlane {
      * @throws InvalidSpecException if {@code recipient} is not a valid age recipient
      * @throws HcpException with kind {@code NOT_FOUND} if the tenant no longer exists, {@code BLOCKED} if it has never
      *     been ready or is being restored, {@code CONFLICT} if writing took so long that the datastore compacted the
-     *     snapshot's revision, {@code UNSUPPORTED} if no connector for its datastore is configured, or a kind listed in
+     *     snapshot's revision or if the tenant was deleted meanwhile,
+     *     {@code UNSUPPORTED} if no connector for its datastore is configured, or a kind listed in
      *     {@link io.hcp.api.etcd}
      * @throws IOException if writing to {@code target} fails
      */

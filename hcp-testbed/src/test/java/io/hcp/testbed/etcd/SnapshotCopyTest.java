@@ -89,8 +89,8 @@ class SnapshotCopyTest {
     private static byte[] export(FakeEtcd etcd, FakeEtcdConnector connector) {
         ByteArrayOutputStream target = new ByteArrayOutputStream();
         try (EtcdClient client = connect(etcd, connector)) {
-            TenantSnapshot unused =
-                    new KeyExport(client.keys(), PREFIX).write(SnapshotCopyTest::head, KEY.recipient(), target);
+            TenantSnapshot unused = new KeyExport(client.keys(), PREFIX)
+                    .write(SnapshotCopyTest::head, () -> {}, KEY.recipient(), target);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -182,7 +182,7 @@ class SnapshotCopyTest {
                     });
 
             assertThat(new KeyExport(watched, PREFIX)
-                            .write(SnapshotCopyTest::head, KEY.recipient(), OutputStream.nullOutputStream())
+                            .write(SnapshotCopyTest::head, () -> {}, KEY.recipient(), OutputStream.nullOutputStream())
                             .keys())
                     .isEqualTo(1_000);
         }

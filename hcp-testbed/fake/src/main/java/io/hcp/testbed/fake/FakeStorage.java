@@ -38,7 +38,7 @@ final class FakeStorage implements Storage {
             state -> state.directory() ? state.withoutDirectory() : state);
 
     private static final String RETAINED = "retained/";
-    private static final String AUTHORITIES = "pki/authorities";
+    private static final String AUTHORITIES = "pki/ca.crt";
     private static final String KEYS = "pki/encryption/";
     private static final String KEY_SUFFIX = ".key";
 

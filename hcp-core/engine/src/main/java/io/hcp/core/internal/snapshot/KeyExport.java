@@ -30,12 +30,14 @@ public record KeyExport(EtcdKeys keys, String prefix) {
      *
      * @param head builds the snapshot's header for a revision. It is called once, after the revision is chosen, so that
      *     the tenant state in the header is not older than the keys.
+     * @param confirm called after the last key was read; throws to leave the snapshot unreadable
      * @param recipient the age recipient (public key) to encrypt for
      * @param target closed at the end; after a failure, its content is unreadable
      * @throws HcpException with kind {@code CONFLICT} if the revision was compacted before all keys were read
      * @throws IOException if writing to {@code target} fails
      */
-    public TenantSnapshot write(LongFunction<SnapshotHead> head, String recipient, OutputStream target)
+    public TenantSnapshot write(
+            LongFunction<SnapshotHead> head, Runnable confirm, String recipient, OutputStream target)
             throws IOException {
         KeyRange range = KeyRange.below(prefix);
         KeyPage page = keys.read(range, EtcdKeys.LATEST, PAGE);
@@ -46,6 +48,7 @@ public record KeyExport(EtcdKeys keys, String prefix) {
         while (pages.hasNext()) {
             add(read(pages, revision), writer);
         }
+        confirm.run();
         return writer.finish();
     }
 

@@ -33,9 +33,10 @@ public record TenantKeys(EtcdKeys keys, KeySpace space, LongConsumer raise) {
      * @param target closed at the end
      * @throws IOException if writing to {@code target} fails
      */
-    public TenantSnapshot write(LongFunction<SnapshotHead> head, String recipient, OutputStream target)
+    public TenantSnapshot write(
+            LongFunction<SnapshotHead> head, Runnable confirm, String recipient, OutputStream target)
             throws IOException {
-        return new KeyExport(keys, space.prefix()).write(head, recipient, target);
+        return new KeyExport(keys, space.prefix()).write(head, confirm, recipient, target);
     }
 
     /** Returns the datastore's current revision. */

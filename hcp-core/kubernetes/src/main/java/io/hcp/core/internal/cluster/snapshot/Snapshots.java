@@ -52,12 +52,10 @@ public record Snapshots(
     public TenantSnapshot take(OutputStream target, String recipient) throws IOException {
         TenantRecord stored = requireWhole();
         Optional<String> caUid = cache.caSecret().flatMap(ClusterObject::uid);
-        TenantSnapshot taken = connections.withKeys(stored.spec(), keys -> {
+        return connections.withKeys(stored.spec(), keys -> {
             TenantRecord before = stored.withEncryption(data.keysForSnapshot(keys, stored.encryption()));
-            return keys.write(revision -> head(revision, before), recipient, target);
+            return keys.write(revision -> head(revision, before), () -> requireSameTenant(caUid), recipient, target);
         });
-        requireSameTenant(caUid);
-        return taken;
     }
 
     /**
@@ -77,17 +75,16 @@ public record Snapshots(
                                 + "\" has a dedicated etcd, which does not support point-in-time recovery",
                         "take snapshots, or keep the tenant in a PostgreSQL cluster with a backup"));
         Optional<String> caUid = cache.caSecret().flatMap(ClusterObject::uid);
-        TenantSnapshot taken = stores.<TenantSnapshot, IOException>past(
+        return stores.<TenantSnapshot, IOException>past(
                 store,
                 moment,
                 tenant.tenantId().orElseThrow(),
                 past -> new TenantKeys(past.keys(), KeySpace.DEDICATED)
                         .write(
                                 revision -> headWith(revision, withAllKeys(requireWhole(TenantRecord::asRestored))),
+                                () -> requireSameTenant(caUid),
                                 recipient,
                                 target));
-        requireSameTenant(caUid);
-        return taken;
     }
 
     /**
@@ -101,7 +98,7 @@ public record Snapshots(
                     ErrorKind.CONFLICT,
                     "tenant \"%s\" or its CA Secret was deleted while the snapshot was taken"
                             .formatted(secrets.names().tenant()),
-                    "discard the output, and take another snapshot if the tenant exists");
+                    "take another snapshot if the tenant exists");
         }
     }
 

@@ -38,15 +38,17 @@ public record MachineSnapshots(
     public TenantSnapshot take(OutputStream target, String recipient) throws IOException {
         TenantData data = data();
         Optional<Octets> ca = clusterCa();
-        TenantSnapshot taken = data.write(this::head, recipient, target);
+        return data.write(this::head, () -> requireSameTenant(ca), recipient, target);
+    }
+
+    private void requireSameTenant(Optional<Octets> ca) {
         if (!clusterCa().equals(ca)) {
             // A snapshot holds no lease. It could have the data of one tenant and the keys of its successor.
             throw new HcpException(
                     ErrorKind.CONFLICT,
                     "the tenant was deleted while the snapshot was taken",
-                    "discard the output, and take another snapshot if the tenant exists");
+                    "take another snapshot if the tenant exists");
         }
-        return taken;
     }
 
     private Optional<Octets> clusterCa() {

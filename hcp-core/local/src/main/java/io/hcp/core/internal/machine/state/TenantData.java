@@ -124,9 +124,10 @@ public record TenantData(Machine machine, TenantGateways gateways, TenantRecord 
     }
 
     /** Writes a snapshot. */
-    public TenantSnapshot write(LongFunction<SnapshotHead> head, String recipient, OutputStream target)
+    public TenantSnapshot write(
+            LongFunction<SnapshotHead> head, Runnable confirm, String recipient, OutputStream target)
             throws IOException {
-        return with(keys -> keys.write(head, recipient, target));
+        return with(keys -> keys.write(head, confirm, recipient, target));
     }
 
     /** Returns the current revision. The next write gets a higher one. */
