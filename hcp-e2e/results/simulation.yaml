@@ -1,12 +1,13 @@
 ---
 outcome: "FAILED"
-commit: "f845ee69"
-inputs: "1cf28ea1007962e7"
+commit: "64eb4d17"
+inputs: "6a86f97d3c0a870e"
 date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 1840
+seconds: 1941
 figures:
-- "2068 random histories ran in 30 minutes, and violated 1 invariants"
+- "2164 random histories ran in 30 minutes, and violated 2 invariants"
 problems:
 - "Failed: `histories_random_keepTheInvariants`: Expecting empty but was: [\"the tenant\
-  \ does not converge (tenant \"acme\" is being restored from snapshot h)\"]"
+  \ does not converge (etcd has no quorum)\", \"the tenant does not converge (it does\
+  \ not serve)\"]"
