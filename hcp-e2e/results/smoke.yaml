@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "8dd2a1dd"
-inputs: "552ff6775a38653e"
+commit: "b4f67779"
+inputs: "65f3eec4f0da4c74"
 date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 424
+seconds: 393
 figures:
-- "during the rollout, 0 of 781 requests failed on new connections and 0 of 781 on\
-  \ long-lived ones (4 declined and sent again)"
-- "all 80 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 842 requests failed on new connections and 0 of 842 on\
+  \ long-lived ones (1 declined and sent again)"
+- "all 86 acknowledged writes were stored and reached all watches"
 problems: []
