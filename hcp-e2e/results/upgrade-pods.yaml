@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "a3f98b39"
-inputs: "unknown"
-date: "2026-12-24"
+commit: "648dac93"
+inputs: "1fc519887d7ff29d"
+date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 203
 figures:
-- "6 pods run on through two changes of the version, 8 repairs"
+- "6 pods were kept through an upgrade and a downgrade of the library; 8 deleted or\
+  \ edited objects were repaired"
 problems: []
