@@ -1,10 +1,13 @@
 ---
-outcome: "PASSED"
-commit: "3180e7e4"
-inputs: "unknown"
-date: "2026-11-23"
+outcome: "FAILED"
+commit: "b4f67779"
+inputs: "187a337781eb178a"
+date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 0
-figures:
-- "13 step classes, 26 kills, each next JVM went on: same CA, same data, 0 orphans"
-problems: []
+seconds: 22
+figures: []
+problems:
+- "Failed: `everyStepClass`: [begun record description] expected: 137 but was: 0"
+- "Failed: `CrashStepsE2E`: [processes left behind by CrashStepsE2E] Expecting empty\
+  \ but was: [\"16109 etcd\", \"16134 kube-apiserver\", \"16218 kube-scheduler\",\
+  \ \"16221 kube-controller-manager\"]"
