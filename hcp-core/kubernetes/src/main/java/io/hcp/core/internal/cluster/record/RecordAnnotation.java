@@ -104,7 +104,6 @@ public record RecordAnnotation(
         return Documents.toJson(CODEC, this);
     }
 
-    /** The mutable builder for the codec. */
     public RecordAnnotation withServedVersion(KubernetesVersion version) {
         return new RecordAnnotation(renderRevision, Optional.of(version), encryption, restoring);
     }
@@ -113,6 +112,7 @@ public record RecordAnnotation(
         return new RecordAnnotation(renderRevision, servedVersion, encryption, snapshot);
     }
 
+    /** The mutable builder for the codec. */
     private static final class Draft {
         private int renderRevision;
         private Optional<KubernetesVersion> servedVersion = Optional.empty();
