@@ -101,8 +101,8 @@ class CrashStepsE2E {
     private void create() throws Exception {
         killBothWays(
                 VICTIM,
-                "provide programs",
                 "record description",
+                "provide programs",
                 "create certificates",
                 "create encryption key",
                 "start kube-apiserver",
