@@ -1,5 +1,8 @@
 package io.hcp.testbed.fake;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Ports;
 import io.hcp.core.internal.gateway.Machine;
@@ -17,9 +20,12 @@ import io.hcp.testbed.contract.RecordsContract;
 import io.hcp.testbed.contract.StorageContract;
 import io.hcp.testbed.contract.TenantApiContract;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
 
 /** Runs the machine contract tests against the fake machine. */
 class FakeContractsTest {
@@ -55,6 +61,15 @@ class FakeContractsTest {
 
     @Nested
     class StorageTest extends StorageContract {
+        @Test
+        void takeOver_snapshotOfAnEarlierVersion_keepsItsCas() {
+            Octets identity = Octets.utf8("17");
+
+            gateways().storage().takeOver(lease(), new TreeMap<>(Map.of("pki/authorities", identity)));
+
+            assertThat(gateways().storage().secrets()).containsEntry("pki/ca.crt", identity);
+        }
+
         @Override
         protected ContractTenant tenant() {
             return FakeContractsTest.tenant(new FakeWorld());

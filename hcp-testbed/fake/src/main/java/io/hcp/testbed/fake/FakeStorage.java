@@ -39,6 +39,10 @@ final class FakeStorage implements Storage {
 
     private static final String RETAINED = "retained/";
     private static final String AUTHORITIES = "pki/ca.crt";
+
+    /** The name of that file in snapshots of formats 1 and 2. */
+    private static final String FORMER_AUTHORITIES = "pki/authorities";
+
     private static final String KEYS = "pki/encryption/";
     private static final String KEY_SUFFIX = ".key";
 
@@ -83,8 +87,9 @@ final class FakeStorage implements Storage {
                 keys.put(file.substring(KEYS.length(), file.length() - KEY_SUFFIX.length()), identity.text());
             }
         });
-        Optional<String> authorities =
-                Optional.ofNullable(secrets.get(AUTHORITIES)).map(Octets::text);
+        Optional<String> authorities = Optional.ofNullable(
+                        secrets.getOrDefault(AUTHORITIES, secrets.get(FORMER_AUTHORITIES)))
+                .map(Octets::text);
         access.write("storage.takeOver", lease, () -> {
             access.requireSpace();
             access.change(
