@@ -119,7 +119,7 @@ final class UnderControllers {
             refusal = pods.make(deployment, replicaSet + "-" + world.entries().next(), Map.of(TEMPLATE_HASH, hash));
             made += refusal.isEmpty() ? 1 : 0;
         }
-        refusal.ifPresent(why -> pods.tellFailedCreate(REPLICA_SET, replicaSet, "Error creating: " + why));
+        refusal.ifPresent(why -> pods.recordFailedCreate(REPLICA_SET, replicaSet, "Error creating: " + why));
         writeStatus(deployment, new Counts(made, left, ready.size(), available), refusal);
     }
 

@@ -143,7 +143,7 @@ public final class UnderPods {
      * Creates a {@code FailedCreate} Event for a rejected pod. The pod does not exist, so its status cannot show the
      * failure.
      */
-    void tellFailedCreate(Kind kind, String owner, String message) {
+    void recordFailedCreate(Kind kind, String owner, String message) {
         // A Deployment tries a different pod name each time. Kubernetes aggregates the resulting Events, so the
         // Event's name must not depend on the pod's name.
         String cause = cause(message);

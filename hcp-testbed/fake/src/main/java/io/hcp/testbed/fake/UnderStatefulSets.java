@@ -83,7 +83,7 @@ final class UnderStatefulSets {
             if (pods.of(set).stream().noneMatch(pod -> pod.name().equals(name)) && !world.isAbsent(name)) {
                 claimInTheWay(set, name)
                         .or(() -> pods.make(set, name, Map.of(REVISION, hash)))
-                        .ifPresent(why -> pods.tellFailedCreate(
+                        .ifPresent(why -> pods.recordFailedCreate(
                                 Kind.STATEFUL_SET,
                                 set.name(),
                                 "Create Pod %s in StatefulSet %s failed error: %s".formatted(name, set.name(), why)));

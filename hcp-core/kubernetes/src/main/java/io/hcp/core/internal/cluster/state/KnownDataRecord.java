@@ -15,27 +15,30 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The copies of a tenant's {@link DataRecord} that this process has seen, apart from the one in the status. No I/O.
  *
- * @param inSecrets the copies on the cluster CA's Secret and on the Secrets named after their counters
+ * @param onCaSecret the copy on the cluster CA's Secret
+ * @param inSecrets the copies on the Secrets that are named after their counters
  * @param inDatastore what the last check of the datastore found; empty if the other copies were up to date
  * @param keys the progress of the keys in the tenant's Secrets; empty until these have been listed
  */
 record KnownDataRecord(
-        List<Optional<DataRecord>> inSecrets, Optional<DataRecord> inDatastore, Optional<KeyProgress> keys) {
-    static final KnownDataRecord NONE = new KnownDataRecord(List.of(), Optional.empty(), Optional.empty());
+        Optional<DataRecord> onCaSecret,
+        List<Optional<DataRecord>> inSecrets,
+        Optional<DataRecord> inDatastore,
+        Optional<KeyProgress> keys) {
+    static final KnownDataRecord NONE =
+            new KnownDataRecord(Optional.empty(), List.of(), Optional.empty(), Optional.empty());
 
     KnownDataRecord with(TenantSecrets secrets) {
         KeyProgress present = KeyProgress.of(secrets.rotationText());
         Optional<DataRecord> stored =
                 secrets.clusterAuthority().flatMap(ca -> DataRecord.on(ca).or(() -> ofRetained(ca, present)));
-        List<Optional<DataRecord>> copies = Stream.concat(
-                        Stream.of(stored), secrets.recordCopies().stream().map(DataRecord::on))
-                .toList();
-        return new KnownDataRecord(copies, inDatastore, Optional.of(present));
+        List<Optional<DataRecord>> copies =
+                secrets.recordCopies().stream().map(DataRecord::on).toList();
+        return new KnownDataRecord(stored, copies, inDatastore, Optional.of(present));
     }
 
     /** Derives the record of a tenant that an earlier library version deleted with policy {@code Retain}. */
@@ -49,12 +52,12 @@ record KnownDataRecord(
     }
 
     KnownDataRecord withDatastore(Optional<DataRecord> found) {
-        return new KnownDataRecord(inSecrets, found, keys);
+        return new KnownDataRecord(onCaSecret, inSecrets, found, keys);
     }
 
     /** Returns whether the cluster CA's Secret has a copy. */
     boolean isOnCaSecret() {
-        return !inSecrets.isEmpty() && inSecrets.get(0).isPresent();
+        return onCaSecret.isPresent();
     }
 
     Optional<DataRecord> newest(ClusterObject tenant) {
@@ -62,7 +65,7 @@ record KnownDataRecord(
                 tenant.text("status", DataRecord.STATUS_FIELD).flatMap(DataRecordText::read);
         Optional<String> tenantId = tenant.text("spec", "tenantId");
         Optional<DataRecord> inSecret = DataRecord.newest(tenantId, inSecrets);
-        return DataRecord.newest(tenantId, List.of(inSecret, inStatus, inDatastore));
+        return DataRecord.newest(tenantId, List.of(onCaSecret, inSecret, inStatus, inDatastore));
     }
 
     /** Returns the custom resource with its stored state corrected by the newest record. */
