@@ -63,6 +63,7 @@ record RequestedWork(
         }
         try {
             if (ChangeRequests.isOne(request)) {
+                target().require(request);
                 Optional<String> waiting = changes.execute(request, lease);
                 return note(
                                 request,
@@ -133,8 +134,8 @@ record RequestedWork(
                 });
     }
 
-    private RestoreTarget target() {
-        return new RestoreTarget(cluster, lease);
+    private OperationTarget target() {
+        return new OperationTarget(cluster, lease);
     }
 
     private Optional<ClusterObject> tenant(Request request) {
@@ -188,10 +189,8 @@ record RequestedWork(
             Optional<String> uid = target().require(request);
             Optional<String> moment = request.asked("restore", "moment");
             if (moment.isPresent()) {
-                Operation work = requestHandler.restore(request.tenant(), Instant.parse(moment.get()), () -> {
-                    requireAsked(request);
-                    target().requireUnchanged(request, uid);
-                });
+                Operation work = requestHandler.restore(
+                        request.tenant(), Instant.parse(moment.get()), () -> confirm(request, uid));
                 await(request, work, begun, uid.isEmpty());
             } else {
                 restoreSnapshot(request, begun, uid);
@@ -207,11 +206,13 @@ record RequestedWork(
         target().recordCompletion(request, end);
     }
 
-    private void requireAsked(Request request) {
+    /** Throws if the request or its tenant was deleted while the data for the restore was fetched. */
+    private void confirm(Request request, Optional<String> uid) {
         if (!note(request, Request::running)) {
             throw new HcpException(
                     ErrorKind.CANCELLED, request + " was deleted", "create it again if you still need it");
         }
+        target().requireUnchanged(request, uid);
     }
 
     /**
@@ -241,8 +242,8 @@ record RequestedWork(
             ClusterObject snapshot = completedSnapshot(name);
             String file = snapshot.text("status", "file").orElseThrow();
             Optional<String> digest = snapshot.text("status", "digest");
-            Operation work = requestHandler.restore(
-                    request.tenant(), file, identity, digest, () -> target().requireUnchanged(request, uid));
+            Operation work =
+                    requestHandler.restore(request.tenant(), file, identity, digest, () -> confirm(request, uid));
             await(request, work, begun, uid.isEmpty());
         } finally {
             kept.close();

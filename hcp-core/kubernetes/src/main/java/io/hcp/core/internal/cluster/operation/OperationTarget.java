@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.operation;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.Operation;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -22,10 +23,9 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Remembers the UID of the tenant that a TenantOperation has started to restore. A restore creates the tenant if it is
- * missing, so without this check a retry could recreate a tenant that the user has deleted in the meantime.
+ * Remembers the UID of the tenant on which a TenantOperation has started. Without it, a later attempt could recreate a deleted tenant, or restore, rotate or upgrade another tenant of the same name.
  */
-record RestoreTarget(UnderCluster cluster, Lease lease) {
+record OperationTarget(UnderCluster cluster, Lease lease) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String UID = "hcp.io/tenant-uid";
 
@@ -33,10 +33,11 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
      * Throws if the tenant was deleted since the first attempt. Otherwise records the tenant's UID on the request, and
      * returns it. A tenant that is being deleted counts as missing.
      */
+    @CanIgnoreReturnValue
     Optional<String> require(Request request) {
         Optional<String> present = uid(request);
         Optional<String> recorded = request.object().annotation(UID);
-        if (request.begun().isPresent() && recorded.isPresent() && !recorded.equals(present)) {
+        if (!request.isUntouched() && recorded.isPresent() && !recorded.equals(present)) {
             throw deleted(request);
         }
         if (!recorded.equals(present)) {
@@ -62,8 +63,8 @@ record RestoreTarget(UnderCluster cluster, Lease lease) {
     private static HcpException deleted(Request request) {
         return new HcpException(
                 ErrorKind.NOT_FOUND,
-                "tenant \"" + request.tenant() + "\" was deleted while it was being restored",
-                "to restore it anyway, create a TenantOperation with a different name");
+                "tenant \"" + request.tenant() + "\" was deleted while this TenantOperation was running",
+                "create a TenantOperation with a different name if you still need it");
     }
 
     /**
