@@ -1,8 +1,11 @@
 package io.hcp.core.internal.cluster.adoption;
 
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.IpAddress;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.spec.rules.TenantRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,13 +105,15 @@ public final class KamajiObstacles {
     }
 
     private boolean isReachedAt(String address) {
-        ClusterObject service = tenant.service();
-        return switch (service.text("spec", "type").orElse("")) {
-            case "NodePort" -> !address.isEmpty();
-            case "LoadBalancer" ->
-                service.objects("status", "loadBalancer", "ingress").stream()
-                        .anyMatch(point -> address.equals(point.get("ip")));
-            default -> service.text("spec", "clusterIP").filter(address::equals).isPresent();
+        ServiceView service = new ServiceView(tenant.service());
+        return switch (service.type().orElse(ExposureType.CLUSTER_IP)) {
+            case NODE_PORT -> !address.isEmpty();
+            case LOAD_BALANCER -> service.ingressAddresses().contains(address);
+            case CLUSTER_IP ->
+                service.clusterIp()
+                        .map(IpAddress::toString)
+                        .filter(address::equals)
+                        .isPresent();
         };
     }
 
