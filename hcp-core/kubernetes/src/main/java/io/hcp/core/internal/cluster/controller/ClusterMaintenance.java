@@ -14,6 +14,7 @@ import io.hcp.core.internal.cluster.gateway.Watcher;
 import io.hcp.core.internal.cluster.operation.ChangeRequests;
 import io.hcp.core.internal.cluster.operation.Requests;
 import io.hcp.core.internal.cluster.provisioning.TenantInspector;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.ObservedChanges;
@@ -165,6 +166,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
             boolean deleting,
             boolean memberUnready,
             Optional<Instant> paused,
+            Optional<String> recoverFrom,
             Optional<Boolean> upgrading) {
         static ObjectState of(ClusterObject object) {
             long generation = object.generation();
@@ -179,6 +181,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
                     object.isDeleting(),
                     status.isFalse(Condition.DATASTORE_MEMBERS_READY),
                     MaintenancePause.of(object),
+                    object.annotation(TenantResource.RECOVER_FROM),
                     upgrading);
         }
 
@@ -187,6 +190,10 @@ public final class ClusterMaintenance implements MaintainedBackend {
             return before.generation != generation
                     || !before.paused.equals(paused)
                     || (!before.upgrading.equals(upgrading) && upgrading.orElse(true));
+        }
+
+        boolean requestsRecovery(ObjectState before) {
+            return recoverFrom.isPresent() && !recoverFrom.equals(before.recoverFrom);
         }
     }
 
@@ -315,6 +322,10 @@ public final class ClusterMaintenance implements MaintainedBackend {
                     unsettled.add(object.name());
                 }
                 listener.seen(object.name(), fresh.urgent() || fresh.memberUnready());
+            } else if (fresh.requestsRecovery(before)) {
+                // An annotation does not change the generation, so the tenant would count as settled.
+                unsettled.add(object.name());
+                listener.seen(object.name(), true);
             } else if (fresh.hasNewRequest(before)) {
                 // The reconcile is urgent, because a user is waiting.
                 listener.seen(object.name(), true);

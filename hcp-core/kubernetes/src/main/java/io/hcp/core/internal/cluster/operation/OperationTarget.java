@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Remembers the UID of the tenant on which a TenantOperation has started. Without it, a later attempt could recreate a deleted tenant, or restore, rotate or upgrade another tenant of the same name.
+ * Remembers the UID of the tenant on which a TenantOperation has started. Without it, a later attempt could recreate
+ * a deleted tenant, or restore, rotate or upgrade another tenant of the same name.
  */
 record OperationTarget(UnderCluster cluster, Lease lease) {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);

@@ -188,4 +188,19 @@ class PodsUnreadyMembersTest extends MaintainedPods {
 
         assertThat(world.objects()).containsKey(CLAIM + 0);
     }
+
+    /** An annotation that stayed would allow a later recovery, which loses data, without the user's decision. */
+    @Test
+    void recoverFrom_setOnAHealthyTenant_isRemovedAtOnce() {
+        create(THREE);
+        maintain();
+
+        world.applyAsOther(ClusterObject.named(Kind.TENANT, "tenants", "acme")
+                .withAnnotation(TenantResource.RECOVER_FROM, "data-acme-etcd-0"));
+        rest(Duration.ofSeconds(30));
+
+        assertThat(object(OWN).orElseThrow().annotation(TenantResource.RECOVER_FROM))
+                .isEmpty();
+        assertAllHaveTheData();
+    }
 }
