@@ -1,13 +1,11 @@
 ---
-outcome: "FAILED"
-commit: "b4f67779"
-inputs: "187a337781eb178a"
+outcome: "PASSED"
+commit: "5222343d"
+inputs: "71673c8a48cf60f1"
 date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 22
-figures: []
-problems:
-- "Failed: `everyStepClass`: [begun record description] expected: 137 but was: 0"
-- "Failed: `CrashStepsE2E`: [processes left behind by CrashStepsE2E] Expecting empty\
-  \ but was: [\"16109 etcd\", \"16134 kube-apiserver\", \"16218 kube-scheduler\",\
-  \ \"16221 kube-controller-manager\"]"
+seconds: 98
+figures:
+- "13 kinds of step were interrupted by 26 kills; the next JVM always resumed with\
+  \ the same CA and data, and no process was orphaned"
+problems: []
