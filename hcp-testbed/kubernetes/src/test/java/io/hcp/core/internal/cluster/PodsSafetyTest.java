@@ -12,6 +12,7 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
@@ -118,6 +119,21 @@ class PodsSafetyTest {
     }
 
     @Test
+    void delete_afterRetainWithAnOlderCaSecret_leavesTheData() {
+        apply(KEPT);
+        delete();
+        SortedMap<String, String> left = treasures();
+        outside((objects, lease) -> objects.replace(lease, TenantResource.returned(object("Secret acme-ca"))));
+
+        assertFails(ErrorKind.NOT_FOUND, ID, this::delete);
+        create(Kind.TENANT, "acme", Map.of("kubernetes", Map.of("version", "1.35.4")));
+        delete();
+
+        assertThat(world.objects()).doesNotContainKey(OWN);
+        assertThat(treasures()).isEqualTo(left);
+    }
+
+    @Test
     void delete_retainWithoutRecord_keepsTheKeysAndTakesNothingForGranted() {
         apply(KEPT);
         SortedMap<String, String> before = treasures();
@@ -204,6 +220,7 @@ class PodsSafetyTest {
         assertThat(world.objects()).doesNotContainKey(OWN);
         assertThat(treasures()).isEqualTo(left);
         apply(KEPT);
+        assertThat(world.objects()).doesNotContainKey("Secret acme.retained");
         assertThat(treasures()).isEqualTo(left);
     }
 

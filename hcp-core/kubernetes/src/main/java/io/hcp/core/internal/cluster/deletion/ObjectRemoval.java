@@ -10,6 +10,7 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.ObjectCache;
+import io.hcp.core.internal.cluster.state.RetentionMarker;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.gateway.Lease;
@@ -101,6 +102,9 @@ public record ObjectRemoval(
                 .filter(secret -> !TenantSecrets.isIrreplaceable(secret))
                 .forEach(secret -> cache.delete(lease, secret));
         deleteWithServices(lease, List.of(), tenant -> {});
+        if (secrets.clusterAuthority().isPresent()) {
+            RetentionMarker.create(lease, cache, tenantId);
+        }
         deleteAccountAndPolicy(lease);
         boolean hasData = record.spec().dataStore().name().isPresent()
                 || !workloads.claims().isEmpty();
@@ -123,7 +127,7 @@ public record ObjectRemoval(
      */
     private String recordRetention(Lease lease, ClusterObject caSecret, TenantRecord record) {
         Optional<String> annotation = resource.read().flatMap(TenantResource::recordAnnotationText);
-        Optional<String> earlier = caSecret.annotation(TenantResource.RETAINED_ID);
+        Optional<String> earlier = RetentionMarker.tenantId(cache.secrets());
         if (annotation.isEmpty() && earlier.isPresent()) {
             return earlier.get();
         }

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.render.ClientEndpoint;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.state.AdmittedDrift;
 import io.hcp.core.internal.cluster.state.ObjectCache;
+import io.hcp.core.internal.cluster.state.RetentionMarker;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
@@ -114,6 +115,7 @@ public record SpecSteps(
      * once the recreated custom resource holds that state again.
      */
     public void removeRetentionNote(Lease lease) {
+        RetentionMarker.delete(lease, cache);
         retentionNote().ifPresent(secret -> cache.update(lease, TenantResource.returned(secret)));
     }
 

@@ -144,12 +144,9 @@ public record SecretObjects(ObjectMetadata objectMetadata) {
                 .build();
     }
 
-    /** Renders an empty Secret for a copy of the data record. It is kept for as long as the CAs. */
-    public Secret recordCopy(long counter) {
-        return secret(
-                        objectMetadata.unowned(objectMetadata.names().recordCopy(counter), ObjectMetadata.AUTHORITY),
-                        OPAQUE,
-                        Map.of())
+    /** Renders an empty Secret that only carries annotations. It is kept for as long as the CAs. */
+    public Secret marker(String name) {
+        return secret(objectMetadata.unowned(name, ObjectMetadata.AUTHORITY), OPAQUE, Map.of())
                 .build();
     }
 

@@ -105,6 +105,11 @@ public record TenantNames(String namespace, String tenant) {
         return secret.startsWith(tenant + RECORD_COPY);
     }
 
+    /** Returns the name of the Secret that exists while the data of the deleted tenant is retained. */
+    public String retentionMarker() {
+        return tenant + ".retained";
+    }
+
     /**
      * Returns the name of the Secret that holds copies of Kamaji's objects until the takeover of the tenant from Kamaji
      * is confirmed.

@@ -43,8 +43,8 @@ record RecordSecret(ObjectCache cache) {
     }
 
     private void replace(Lease lease, DataRecord record, TenantSecrets secrets) {
-        ClusterObject empty = Models.tree(
-                new SecretObjects(new ObjectMetadata(secrets.names(), Optional.empty())).recordCopy(record.counter()));
+        ClusterObject empty = Models.tree(new SecretObjects(new ObjectMetadata(secrets.names(), Optional.empty()))
+                .marker(secrets.names().recordCopy(record.counter())));
         ClusterObject present = secrets.secrets().get(empty.name());
         if (present == null) {
             cache.createIfAbsent(lease, empty.withAnnotation(DataRecord.ANNOTATION, record.text()));

@@ -58,6 +58,11 @@ public record StoredTenant(
         return isGone() ? retainedAnnotation() : Optional.empty();
     }
 
+    /** Like {@link #retainedId}, but also if the cluster CA's Secret is a copy from before that deletion. */
+    public Optional<String> protectedId() {
+        return isGone() ? RetentionMarker.tenantId(secrets) : Optional.empty();
+    }
+
     private Optional<String> retainedAnnotation() {
         return secrets.clusterAuthority().flatMap(ca -> ca.annotation(TenantResource.RETAINED_ID));
     }
