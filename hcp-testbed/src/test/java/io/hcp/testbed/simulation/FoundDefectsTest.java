@@ -134,16 +134,14 @@ class FoundDefectsTest {
     @Test
     @Tag("remedy")
     void retention_caDeletedAfterwards_isNotMistakenForLeftovers() {
-        assertThat(run("2449,THREE_MEMBERS,RETAIN,DELETE:0:8000,KUBECTL_DELETE_OBJECT:53:300,DELETE:6478:20000"))
+        assertThat(run("2449,THREE_MEMBERS,RETAIN,DELETE:0:8000,KUBECTL_DELETE_OBJECT:5:300,DELETE:6478:20000"))
                 .contains("Secret acme-ca", "remedy: restore Secrets");
     }
 
     @Test
     @Tag("remedy")
     void retainedTenant_inASharedEtcdWithoutOneCa_getsNoNewCa() {
-        assertThat(
-                        run(
-                                "3409,SHARED,RETAIN,KUBECTL_DELETE_TENANT:1504:0,FAULT:4464:3000,KUBECTL_DELETE_OBJECT:754:8000"))
+        assertThat(run("3409,SHARED,RETAIN,KUBECTL_DELETE_TENANT:1504:0,FAULT:4464:3000,KUBECTL_DELETE_OBJECT:52:8000"))
                 .contains("Secret acme-proxy", "remedy: restore Secrets");
     }
 
