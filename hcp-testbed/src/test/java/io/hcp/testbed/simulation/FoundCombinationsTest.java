@@ -161,4 +161,10 @@ class FoundCombinationsTest {
                                 "500240,THREE_MEMBERS,RETAIN,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,UPGRADE:5715:0,DELETE_BY_PLAN:8157:60000,UPGRADE:4405:1000,OLDER_COPY:1797:60000,SET_CLOCK:5355:3000,DELETE_BY_PLAN:7013:3000,OLDER_COPY:6882:8000,KUBECTL_SNAPSHOT:9871:8000,APPLY:3907:60000,KUBECTL_FOREIGN_SECRET:4985:300"))
                 .contains("remedy: restore the annotation");
     }
+
+    @Test
+    void planDelete_whileAnAdoptionIsConfirmed_endsWithoutAnUntypedError() {
+        assertThat(run("600994,ADOPTED,DELETE,ADOPTION:884:1000,DELETE_BY_PLAN:2626:20000"))
+                .contains("confirm the adoption", "DELETE_BY_PLAN");
+    }
 }

@@ -137,8 +137,13 @@ record TenantPlanning(
 
     ClusterPlan toDelete() {
         StoredTenant stored = reader.readToDelete();
-        return OpenAdoption.stage(stored.resource(), stored.secrets()).isPresent()
-                ? adopter.toHandBack(OpenAdoption.of(reader.read()).orElseThrow())
-                : new ClusterPlan(deletion.plan(stored));
+        if (OpenAdoption.stage(stored.resource(), stored.secrets()).isEmpty()) {
+            return new ClusterPlan(deletion.plan(stored));
+        }
+        // A preview holds no lease, so the adoption can end between the two reads.
+        StoredTenant complete = reader.read();
+        return OpenAdoption.of(complete)
+                .map(adopter::toHandBack)
+                .orElseGet(() -> new ClusterPlan(deletion.plan(complete)));
     }
 }
