@@ -167,4 +167,12 @@ class FoundCombinationsTest {
         assertThat(run("600994,ADOPTED,DELETE,ADOPTION:884:1000,DELETE_BY_PLAN:2626:20000"))
                 .contains("confirm the adoption", "DELETE_BY_PLAN");
     }
+
+    @Test
+    void olderCopy_ofATenantRetainedDuringARestore_needsThatRestoreToFinish() {
+        assertThat(
+                        run(
+                                "602146,THREE_MEMBERS,RETAIN,KUBECTL_SNAPSHOT:0:8000,RESTORE:6137:300,DELETE:5052:3000,OLDER_COPY:8214:300"))
+                .contains("OLDER_COPY", "remedy: restore a snapshot");
+    }
 }

@@ -60,6 +60,9 @@ final class Model {
     /** The snapshot that the custom resource names. It differs from {@link #restoring} in an older copy. */
     private Optional<String> marker = Optional.empty();
 
+    /** The last restore that a deletion interrupted. It is still unfinished if the retained tenant returns. */
+    private Optional<String> interrupted = Optional.empty();
+
     private List<Optional<String>> markerTimes = List.of();
     private int requestedRestores;
     private int deletions;
@@ -206,6 +209,7 @@ final class Model {
             secrets.store(
                     etcd, servers.get(acknowledged.size() % servers.size()).write(value));
             acknowledged.add(value);
+            interrupted = Optional.empty();
             trace.occurred("write acknowledged");
         }
     }
@@ -297,7 +301,7 @@ final class Model {
         markerTimes = times;
         if (now.isPresent() && !now.equals(restoring)) {
             Violation.require(
-                    restoring.isPresent() || requestedRestores-- > 0,
+                    restoring.isPresent() || now.equals(interrupted) || requestedRestores-- > 0,
                     "a restore runs that nobody has requested",
                     now::get);
             SnapshotFiles.Content snapshot = snapshots.withId(now.get());
@@ -307,6 +311,7 @@ final class Model {
             authorities.keySet().retainAll(objects.keySet());
             trace.occurred("restore begun");
         }
+        interrupted = tenant().isEmpty() && hasAuthorities() ? restoring : Optional.empty();
         restoring = now;
     }
 
