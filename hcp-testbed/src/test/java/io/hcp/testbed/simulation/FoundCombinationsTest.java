@@ -175,4 +175,12 @@ class FoundCombinationsTest {
                                 "602146,THREE_MEMBERS,RETAIN,KUBECTL_SNAPSHOT:0:8000,RESTORE:6137:300,DELETE:5052:3000,OLDER_COPY:8214:300"))
                 .contains("OLDER_COPY", "remedy: restore a snapshot");
     }
+
+    @Test
+    void etcdScaledToZeroDuringCreation_tenantStillStarts() {
+        assertThat(
+                        run(
+                                "601096,ONE_MEMBER,DELETE,KUBECTL_DELETE_TENANT:4147:20000,CHANGE_FEATURE:5764:3000,KUBECTL_EDIT_OBJECT:6008:300"))
+                .contains("KUBECTL_EDIT_OBJECT StatefulSet acme-etcd");
+    }
 }

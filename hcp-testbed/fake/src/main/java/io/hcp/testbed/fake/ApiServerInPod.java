@@ -35,6 +35,13 @@ final class ApiServerInPod {
                 .orElse("");
     }
 
+    /** Returns whether the pod's API server connects to the etcd members behind this Service. */
+    static boolean usesEtcd(ClusterObject pod, String service) {
+        return pod.objects("spec", "containers").stream()
+                .flatMap(container -> new ClusterObject(Kind.POD, container).texts("args").stream())
+                .anyMatch(argument -> argument.startsWith("--etcd-servers=") && argument.contains("." + service + ":"));
+    }
+
     static Answer answer(UnderWorld world, ClusterObject pod) {
         boolean allowed = etcdUser(pod).map(world.etcd()::letWrite).orElse(true);
         String certificate = shown(world, pod, PodTopology.PORTS.apiServer()).orElse("");

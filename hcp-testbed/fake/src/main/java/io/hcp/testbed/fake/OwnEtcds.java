@@ -203,4 +203,9 @@ final class OwnEtcds {
     boolean serves(String service, ClusterObject pod) {
         return volumes.serves(host(service, pod.name())) || !isMember(pod);
     }
+
+    /** Returns whether a member behind this Service is running and its cluster has a leader. */
+    boolean serves(String service) {
+        return pods.keySet().stream().anyMatch(host -> service(host).equals(service) && volumes.serves(host));
+    }
 }

@@ -97,9 +97,9 @@ final class UnderControllers {
             old.forEach(world.entries()::remove);
             old.clear();
         }
-        old.forEach(pod -> pods.writeReadiness(pod, pods.isUp(pod)));
+        old.forEach(pod -> pods.writeReadiness(pod, pods.hasStarted(pod)));
         List<ClusterObject> ready = fresh.stream()
-                .filter(pod -> pods.writeReadiness(pod, pods.isUp(pod)))
+                .filter(pod -> pods.writeReadiness(pod, pods.hasStarted(pod)))
                 .toList();
         int available = (int)
                 ready.stream().filter(pod -> pods.isAvailable(pod, deployment)).count();
@@ -107,7 +107,7 @@ final class UnderControllers {
         // pod that is available.
         int left = Math.max(0, Math.min(old.size(), desired - available));
         old.stream()
-                .sorted(Comparator.comparing(pod -> !pods.isUp(pod)))
+                .sorted(Comparator.comparing(pod -> !pods.hasStarted(pod)))
                 .skip(left)
                 .forEach(world.entries()::remove);
         if (available >= desired) {

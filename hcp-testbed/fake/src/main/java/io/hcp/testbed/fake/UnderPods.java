@@ -2,6 +2,8 @@ package io.hcp.testbed.fake;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -231,6 +233,22 @@ public final class UnderPods {
                 && !world.time().instant().isBefore(readyFrom(pod))
                 && isScheduled(pod)
                 && containers(pod).stream().noneMatch(container -> isMissing(pod, container) || ends(container));
+    }
+
+    /**
+     * Returns whether a Deployment's pod is up and has passed its startup probe. An API server's startup probe checks
+     * the tenant's own etcd. Its readiness probe does not, so a running replica stays ready without etcd.
+     */
+    boolean hasStarted(ClusterObject pod) {
+        return isUp(pod) && (UnderBudgets.isReady(pod) || !waitsForEtcd(pod));
+    }
+
+    private boolean waitsForEtcd(ClusterObject pod) {
+        return pod.label(ObjectMetadata.TENANT_LABEL)
+                .map(tenant -> new TenantNames(pod.namespace(), tenant).etcd())
+                .filter(service -> ApiServerInPod.usesEtcd(pod, service)
+                        && !world.ownEtcds().serves(service))
+                .isPresent();
     }
 
     private static List<Map<String, Object>> containers(ClusterObject pod) {
