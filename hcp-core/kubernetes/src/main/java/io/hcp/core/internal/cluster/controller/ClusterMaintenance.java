@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.controller;
 
-import io.hcp.api.Condition;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.credentials.CredentialReconciler;
 import io.hcp.core.internal.cluster.datastore.DataStoreReconciler;
@@ -14,12 +13,9 @@ import io.hcp.core.internal.cluster.gateway.Watcher;
 import io.hcp.core.internal.cluster.operation.ChangeRequests;
 import io.hcp.core.internal.cluster.operation.Requests;
 import io.hcp.core.internal.cluster.provisioning.TenantInspector;
-import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.ObservedChanges;
 import io.hcp.core.internal.cluster.state.ProvidedSecrets;
-import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.gateway.Preemption;
 import io.hcp.core.internal.maintain.MaintainedBackend;
@@ -157,44 +153,6 @@ public final class ClusterMaintenance implements MaintainedBackend {
                 cluster, tenant -> tenants.apply(tenant).credentials().serving(), time, workers);
         cluster.later(Duration.ZERO, reconciler::start);
         return reconciler::close;
-    }
-
-    /** The fields of a tenant's custom resource that decide whether it needs a reconcile. */
-    private record ObjectState(
-            long generation,
-            boolean urgent,
-            boolean deleting,
-            boolean memberUnready,
-            Optional<Instant> paused,
-            Optional<String> recoverFrom,
-            Optional<Boolean> upgrading) {
-        static ObjectState of(ClusterObject object) {
-            long generation = object.generation();
-            boolean observed = object.observedGeneration() >= generation;
-            StatusView status = new StatusView(object);
-            String phase = status.phase();
-            boolean calm = phase.equals("Ready") || phase.equals("Blocked");
-            Optional<Boolean> upgrading = UpgradeState.of(object).map(UpgradeState::isInProgress);
-            return new ObjectState(
-                    generation,
-                    !observed || !calm || object.isDeleting() || upgrading.orElse(false),
-                    object.isDeleting(),
-                    status.isFalse(Condition.DATASTORE_MEMBERS_READY),
-                    MaintenancePause.of(object),
-                    object.annotation(TenantResource.RECOVER_FROM),
-                    upgrading);
-        }
-
-        /** Whether a user has edited the spec or the pause, has requested an upgrade, or has cleared a failed one. */
-        boolean hasNewRequest(ObjectState before) {
-            return before.generation != generation
-                    || !before.paused.equals(paused)
-                    || (!before.upgrading.equals(upgrading) && upgrading.orElse(true));
-        }
-
-        boolean requestsRecovery(ObjectState before) {
-            return recoverFrom.isPresent() && !recoverFrom.equals(before.recoverFrom);
-        }
     }
 
     private final class MaintenanceMembership implements Membership, Watcher {

@@ -1,0 +1,47 @@
+package io.hcp.core.internal.cluster.controller;
+
+import io.hcp.api.Condition;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.cluster.state.StatusView;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The fields of a tenant's custom resource that decide whether it needs a reconcile. */
+record ObjectState(
+        long generation,
+        boolean urgent,
+        boolean deleting,
+        boolean memberUnready,
+        Optional<Instant> paused,
+        Optional<String> recoverFrom,
+        Optional<Boolean> upgrading) {
+    static ObjectState of(ClusterObject object) {
+        long generation = object.generation();
+        boolean observed = object.observedGeneration() >= generation;
+        StatusView status = new StatusView(object);
+        String phase = status.phase();
+        boolean calm = phase.equals("Ready") || phase.equals("Blocked");
+        Optional<Boolean> upgrading = UpgradeState.of(object).map(UpgradeState::isInProgress);
+        return new ObjectState(
+                generation,
+                !observed || !calm || object.isDeleting() || upgrading.orElse(false),
+                object.isDeleting(),
+                status.isFalse(Condition.DATASTORE_MEMBERS_READY),
+                MaintenancePause.of(object),
+                object.annotation(TenantResource.RECOVER_FROM),
+                upgrading);
+    }
+
+    /** Whether a user has edited the spec or the pause, has requested an upgrade, or has cleared a failed one. */
+    boolean hasNewRequest(ObjectState before) {
+        return before.generation != generation
+                || !before.paused.equals(paused)
+                || (!before.upgrading.equals(upgrading) && upgrading.orElse(true));
+    }
+
+    boolean requestsRecovery(ObjectState before) {
+        return recoverFrom.isPresent() && !recoverFrom.equals(before.recoverFrom);
+    }
+}
