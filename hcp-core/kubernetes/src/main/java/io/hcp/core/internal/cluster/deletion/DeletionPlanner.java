@@ -55,7 +55,7 @@ public record DeletionPlanner(
                 stored.recordToDelete(),
                 true,
                 false,
-                stored.protectedId(),
+                stored.retainedIdWithMarker(),
                 stored.secrets().caPresence(),
                 Optional.empty(),
                 List.of(),
@@ -133,7 +133,7 @@ public record DeletionPlanner(
      */
     private void requireRemains(StoredTenant stored) {
         String name = stored.secrets().names().tenant();
-        stored.protectedId().ifPresent(id -> {
+        stored.retainedIdWithMarker().ifPresent(id -> {
             throw new HcpException(
                     ErrorKind.NOT_FOUND,
                     "tenant \"%s\" is already deleted in %s; its data was retained under tenant id %s"

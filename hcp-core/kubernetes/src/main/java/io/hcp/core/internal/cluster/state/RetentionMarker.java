@@ -10,6 +10,8 @@ import io.hcp.core.internal.cluster.render.SecretObjects;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.gateway.Lease;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A Secret that shows that a deletion has retained the tenant's data. The cluster CA's Secret records that too, but its
@@ -17,6 +19,8 @@ import java.util.Optional;
  * leaves this Secret in place.
  */
 public final class RetentionMarker {
+    private static final Logger LOG = LoggerFactory.getLogger(RetentionMarker.class);
+
     private RetentionMarker() {}
 
     /** Creates the Secret, unless a quota or the deletion of the namespace forbids that. */
@@ -24,10 +28,16 @@ public final class RetentionMarker {
         TenantNames names = cache.secrets().names();
         ClusterObject marker = Models.tree(
                 new SecretObjects(new ObjectMetadata(names, Optional.empty())).marker(names.retentionMarker()));
-        OptionalRequest.orElse(false, () -> {
+        boolean isCreated = OptionalRequest.orElse(false, () -> {
             cache.createIfAbsent(lease, marker.withAnnotation(TenantResource.RETAINED_ID, tenantId));
             return true;
         });
+        if (!isCreated) {
+            LOG.warn(
+                    "creating Secret {} is forbidden, so only the cluster CA's Secret records that the data of tenant {} is retained",
+                    marker.name(),
+                    names.tenant());
+        }
     }
 
     public static void delete(Lease lease, ObjectCache cache) {

@@ -59,7 +59,7 @@ public record StoredTenant(
     }
 
     /** Like {@link #retainedId}, but also if the cluster CA's Secret is a copy from before that deletion. */
-    public Optional<String> protectedId() {
+    public Optional<String> retainedIdWithMarker() {
         return isGone() ? RetentionMarker.tenantId(secrets) : Optional.empty();
     }
 
