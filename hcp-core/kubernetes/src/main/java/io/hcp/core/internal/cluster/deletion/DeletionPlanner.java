@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.TenantContent;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.StoredTenant;
@@ -38,6 +39,7 @@ public record DeletionPlanner(
         if (stored.resource().isEmpty()) {
             requireRemains(stored);
         }
+        requireKnownPolicy(stored);
         ObservedClusterTenant observed = observe(stored);
         return plan(
                 observed.record()
@@ -138,7 +140,11 @@ public record DeletionPlanner(
                     ErrorKind.NOT_FOUND,
                     "tenant \"%s\" is already deleted in %s; its data was retained under tenant id %s"
                             .formatted(name, cluster.name(), id),
-                    "apply it with tenantId " + id
+                    (stored.retainedId().isEmpty()
+                                    ? "Secret " + name
+                                            + "-ca is older than that deletion, so first restore its newest copy, or the TenantControlPlane, from a backup. Then "
+                                    : "")
+                            + "apply it with tenantId " + id
                             + " to bring it back; to delete its data too, apply it with that id and"
                             + " spec.lifecycle.deletionPolicy Delete, and delete it again");
         });
@@ -153,5 +159,29 @@ public record DeletionPlanner(
         if (stored.secrets().secrets().isEmpty() && stored.claims().isEmpty()) {
             resource.require();
         }
+    }
+
+    /**
+     * Throws if the tenant's data has outlived its custom resource, because a user removed the finalizer. The lost
+     * spec may have asked to retain the data, so the default policy must not apply.
+     */
+    private static void requireKnownPolicy(StoredTenant stored) {
+        boolean mayHaveData = stored.served() == Served.YES
+                || (stored.served() == Served.UNKNOWN && !stored.claims().isEmpty());
+        if (!mayHaveData
+                || !stored.isLost()
+                || stored.retainedIdWithMarker().isPresent()
+                || stored.resource()
+                        .filter(TenantResource::decidesDeletionPolicy)
+                        .isPresent()) {
+            return;
+        }
+        String name = stored.secrets().names().tenant();
+        throw new HcpException(
+                ErrorKind.BLOCKED,
+                "the deletion policy for the remaining data of tenant \"%s\" is unknown: its original TenantControlPlane is gone"
+                        .formatted(name),
+                "restore the TenantControlPlane from a backup. Or, if the data is not needed, use kubectl to apply one with"
+                        + " spec.lifecycle.deletionPolicy Delete, and repeat this deletion");
     }
 }

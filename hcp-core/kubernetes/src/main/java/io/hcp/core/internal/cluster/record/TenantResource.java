@@ -206,6 +206,12 @@ public record TenantResource(ClusterObject object) {
         }
     }
 
+    /** Returns whether this library has managed the object, or its spec sets a deletion policy explicitly. */
+    public boolean decidesDeletionPolicy() {
+        return object.texts("metadata", "finalizers").contains(FINALIZER)
+                || object.text("spec", "lifecycle", "deletionPolicy").isPresent();
+    }
+
     /** Returns a placeholder spec that has only a name, for a tenant whose spec is unavailable. */
     public static TenantControlPlane named(String tenant) {
         return TenantControlPlane.builder()
