@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "e9914d94"
-inputs: "unknown"
-date: "2026-12-25"
+commit: "a54abca3"
+inputs: "593e3f9735e283f0"
+date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 616
 figures:
-- "12 programs and snippets run unchanged"
+- "12 example programs and documentation snippets ran unchanged"
 problems: []
