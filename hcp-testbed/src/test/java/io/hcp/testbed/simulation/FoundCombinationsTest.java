@@ -183,4 +183,12 @@ class FoundCombinationsTest {
                                 "601096,ONE_MEMBER,DELETE,KUBECTL_DELETE_TENANT:4147:20000,CHANGE_FEATURE:5764:3000,KUBECTL_EDIT_OBJECT:6008:300"))
                 .contains("KUBECTL_EDIT_OBJECT StatefulSet acme-etcd");
     }
+
+    @Test
+    void deletion_afterOlderCopyDuringRestore_successorServes() {
+        assertThat(
+                        run(
+                                "800986,ONE_MEMBER,DELETE,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8985:8000,OLDER_COPY:1916:300,KUBECTL_DELETE_TENANT:7030:300"))
+                .contains("OLDER_COPY EVERYTHING");
+    }
 }

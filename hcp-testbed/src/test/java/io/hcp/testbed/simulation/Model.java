@@ -292,6 +292,9 @@ final class Model {
     }
 
     private void followRestore() {
+        if (tenant().isEmpty() && !hasAuthorities()) {
+            restoring = Optional.empty(); // The data is deleted, so the restore has ended even if its marker was lost.
+        }
         Optional<String> now = restoreMarker();
         List<Optional<String>> times = restoreTimes();
         if (now.equals(marker) && times.equals(markerTimes)) {
