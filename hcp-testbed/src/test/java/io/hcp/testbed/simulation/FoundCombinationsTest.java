@@ -191,4 +191,13 @@ class FoundCombinationsTest {
                                 "800986,ONE_MEMBER,DELETE,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8985:8000,OLDER_COPY:1916:300,KUBECTL_DELETE_TENANT:7030:300"))
                 .contains("OLDER_COPY EVERYTHING");
     }
+
+    @Test
+    void restore_rotatedSnapshotOfPredecessor_keepsTheKeysOfTheSuccessor() {
+        assertThat(
+                        run(
+                                "900048,SHARED,DELETE,KUBECTL_SNAPSHOT:0:8000,TENANT_FROM_BACKUP:5021:3000,KUBECTL_SCHEDULE:1551:20000,ROTATE:7360:180000,KUBECTL_DELETE_TENANT:8506:8000,KUBECTL_SNAPSHOT:9729:8000,CHANGE_FEATURE:3085:8000,KUBECTL_RESTORE:5464:0"))
+                .contains("KUBECTL_RESTORE")
+                .doesNotContain("remedy");
+    }
 }

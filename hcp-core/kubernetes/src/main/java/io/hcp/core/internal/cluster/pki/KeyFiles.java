@@ -3,10 +3,12 @@ package io.hcp.core.internal.cluster.pki;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
+import io.hcp.pki.Authority;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The CA certificates and keys in a snapshot, keyed by their file path, such as {@code pki/ca.key}. */
 public record KeyFiles(SortedMap<String, Octets> files) {
@@ -30,6 +32,18 @@ public record KeyFiles(SortedMap<String, Octets> files) {
         texts.keySet().removeIf(path -> !TenantSecrets.isOfGenerations(path));
         return texts;
     }
+    /**
+     * Returns whether the tenant was created with other keys than these. That happens if a tenant is deleted and then
+     * created again with the same id. The etcd CA is ignored, because a move to another datastore can replace it.
+     */
+    public boolean areForeignTo(TenantSecrets tenant) {
+        return Stream.of(Authority.CLUSTER.path() + ".key", Authority.FRONT_PROXY.path() + ".key", "sa.key")
+                .filter(path -> has("pki/" + path))
+                .anyMatch(path -> tenant.read(path)
+                        .filter(own -> !own.equals(text("pki/" + path)))
+                        .isPresent());
+    }
+
     /** Returns only the paths, because the files contain private keys. */
     @Override
     public String toString() {

@@ -1,8 +1,6 @@
 package io.hcp.core.internal.cluster.snapshot;
 
 import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
-import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
@@ -17,11 +15,8 @@ import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningBlockers;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningPlanner;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
-import io.hcp.core.internal.cluster.record.DataRecord;
-import io.hcp.core.internal.cluster.record.KeyProgress;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.UpgradeState;
-import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
@@ -34,12 +29,9 @@ import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.TenantRecord;
-import io.hcp.core.internal.spec.form.Fingerprints;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /** Plans restoring a tenant's data from a snapshot, or creating the tenant from it. */
 public record RestorePlanner(
@@ -78,9 +70,11 @@ public record RestorePlanner(
         boolean hasOwnEtcd = plan.spec().dataStore().name().isEmpty();
         plan.add(steps.verify(restoration), "a damaged snapshot must not overwrite any data");
         plan.add(steps.mark(restoration), "no API server may start until all data is restored");
-        boolean lacksRotatedKeys = reader.cache().secrets().generations().isEmpty()
-                && !new KeyFiles(restoration.head().secrets()).generations().isEmpty();
-        if (!observed.hasAuthorities() || lacksRotatedKeys || hasKeysToImport(observed, restoration.head())) {
+        TenantSecrets secrets = reader.cache().secrets();
+        KeyFiles files = new KeyFiles(restoration.head().secrets());
+        boolean lacksRotatedKeys =
+                secrets.generations().isEmpty() && !files.generations().isEmpty() && !files.areForeignTo(secrets);
+        if (!observed.hasAuthorities() || lacksRotatedKeys || keys().hasKeysToImport(observed, restoration.head())) {
             plan.add(steps.importKeys(restoration), "the tenant's clients and nodes trust the CAs in the snapshot");
         }
         plan.add(
@@ -129,7 +123,7 @@ public record RestorePlanner(
                 .map(List::of)
                 .orElseGet(() -> Obstacles.list(
                         Obstacles.newerRules(observed.record()),
-                        common.keys().filter(any -> !hasKeysToImport(observed, head))));
+                        common.keys().filter(any -> !keys().hasKeysToImport(observed, head))));
     }
     /**
      * Blocks the restore if it would overwrite data that was kept when the tenant was deleted. The exception is a
@@ -167,9 +161,8 @@ public record RestorePlanner(
                         .filter(retained -> retained.spec()
                                 .tenantId()
                                 .equals(head.tenant().spec().tenantId())))
-                .ifPresent(record -> restoration.requireFits(record, keys(record, head)));
-        requireNoOrphanedRecord(stored, head);
-        requireGenerations(stored.secrets(), head);
+                .ifPresent(record -> restoration.requireFits(record, keys().ofTenant(record, head)));
+        keys().requireCompatible(stored, head);
         TenantControlPlane spec = restoration.targetSpec(
                 reader.names().tenant(), known.map(record -> withoutUpgrade(record, stored, head)));
         if (known.isPresent()) {
@@ -199,88 +192,7 @@ public record RestorePlanner(
                 .orElse(record);
     }
 
-    /**
-     * Returns the tenant's key files. A key that the tenant lists or has withdrawn is taken from the snapshot if its
-     * Secret does not exist, unless the data record has another fingerprint for it.
-     */
-    private SortedMap<String, Octets> keys(TenantRecord record, SnapshotHead head) {
-        TenantSecrets secrets = reader.cache().readSecrets();
-        boolean listsAll = record.encryption()
-                .keys()
-                .containsAll(head.tenant().encryption().keys());
-        if (!secrets.isRotated() && !record.encryption().isRotated() && !listsAll) {
-            return secrets.files(record.encryption().storedKeys());
-        }
-        SortedMap<String, Octets> files = new TreeMap<>(head.secrets());
-        KeyFiles inSnapshot = new KeyFiles(head.secrets());
-        provisioner
-                .data()
-                .records()
-                .newest()
-                .ifPresent(known -> known.fingerprints().forEach((key, expected) -> {
-                    String file = TenantSecrets.encryptionFile(key);
-                    if (inSnapshot.has(file)
-                            && !Fingerprints.digest(inSnapshot.text(file)).equals(expected)) {
-                        files.remove(file);
-                    }
-                }));
-        files.putAll(secrets.files(secrets.encryptionKeys()));
-        return files;
-    }
-    /**
-     * Throws if the Secret with the rotated keys is lost and the snapshot was taken before the last rotation. Restoring
-     * the keys from such a snapshot would put withdrawn keys back into use.
-     */
-    private void requireGenerations(TenantSecrets secrets, SnapshotHead head) {
-        Optional<DataRecord> record = provisioner.data().records().newest();
-        if (!secrets.generations().isEmpty()) {
-            DataRecords.requireKeys(record, secrets);
-            return;
-        }
-
-        // Without a record, it is known only that the last rotation has begun.
-        KeyProgress needed = record.map(known -> DataRecords.neededKeys(known, secrets))
-                .orElse(new KeyProgress(secrets.lastRotation(), secrets.isRotated() ? 1 : 0));
-        if (progress(head).lacksChangesOf(needed)) {
-            throw new HcpException(
-                    ErrorKind.BLOCKED,
-                    "Secret %s is missing, and snapshot %s was taken before rotation %d changed the keys"
-                            .formatted(secrets.names().generations(), head.id(), needed.rotation()),
-                    "restore the Secret from a backup, or use a later snapshot. "
-                            + (secrets.clusterAuthority().isPresent()
-                                    ? DataRecords.howToAccept(secrets.names())
-                                    : "Otherwise restore the snapshot under another name"));
-        }
-    }
-
-    /** Throws if only the data record is left of the tenant, and it needs keys or a version that the snapshot lacks. */
-    private static void requireNoOrphanedRecord(StoredTenant stored, SnapshotHead head) {
-        if (stored.resource().isPresent()) {
-            return;
-        }
-        TenantRecord tenant = head.tenant();
-        DataRecords.requireNoOrphanedRecord(
-                stored.secrets(),
-                tenant.spec(),
-                record -> progress(head).lacksChangesOf(record.keys())
-                        || record.needsNewerThan(tenant.servedSpec().kubernetesVersion())
-                        || !tenant.encryption()
-                                .keys()
-                                .containsAll(record.encryption().keys()));
-    }
-
-    private static KeyProgress progress(SnapshotHead head) {
-        return KeyProgress.of(
-                Optional.ofNullable(new KeyFiles(head.secrets()).generations().get(TenantSecrets.ROTATION)));
-    }
-
-    /** Returns whether Secrets of encryption keys are missing, and the snapshot has all of these keys. */
-    private boolean hasKeysToImport(ObservedClusterTenant observed, SnapshotHead head) {
-        return !observed.damagedKeys().isEmpty()
-                && observed.damagedKeys().stream()
-                        .allMatch(key -> head.tenant().encryption().keys().contains(key)
-                                && reader.cache()
-                                        .get(Kind.SECRET, reader.names().encryptionKey(key))
-                                        .isEmpty());
+    private RestoredKeys keys() {
+        return new RestoredKeys(reader, provisioner.data().records());
     }
 }

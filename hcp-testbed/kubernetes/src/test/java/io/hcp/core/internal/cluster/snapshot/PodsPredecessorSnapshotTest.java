@@ -1,0 +1,60 @@
+package io.hcp.core.internal.cluster.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.Rotation;
+import io.hcp.core.SnapshotFile;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.testbed.cluster.RemediedPods;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A tenant is deleted and created again with the same id. A snapshot from before the deletion is then restored. */
+@Tag("remedy")
+class PodsPredecessorSnapshotTest extends RemediedPods {
+    @Test
+    void restore_snapshotHasRotatedKeys_importsOnlyTheData() {
+        SnapshotFile snapshot = replaceTenant(true);
+
+        restore("acme", snapshot);
+
+        assertThat(world.objects()).doesNotContainKey("Secret acme.generations");
+        assertIsWhole();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, false, acme-ca", "true, false, acme-sa", "false, true, acme-sa", "true, true, acme.generations"})
+    void restore_secretIsMissing_doesNotMixRotatedKeys(boolean rotatesFirst, boolean rotatesSecond, String secret) {
+        SnapshotFile snapshot = replaceTenant(rotatesFirst);
+        if (rotatesSecond) {
+            rotate();
+        }
+        ClusterObject backup = object("Secret " + secret);
+        world.destroy(backup.id());
+
+        assertThat(refused(ErrorKind.BLOCKED, () -> restore("acme", snapshot))).contains("restore the missing Secrets");
+
+        bringBack(backup);
+        restore("acme", snapshot);
+        assertIsWhole();
+    }
+
+    private SnapshotFile replaceTenant(boolean rotatesFirst) {
+        create(ACME.withLifecycle(lifecycle -> lifecycle.deletionPolicy(DeletionPolicy.DELETE)));
+        if (rotatesFirst) {
+            rotate();
+        }
+        SnapshotFile snapshot = snapshot();
+        delete();
+        apply(ACME);
+        return snapshot;
+    }
+
+    private void rotate() {
+        with(hcp -> hcp.rotations().start("acme", Rotation.revoking()).await(LIMIT));
+    }
+}
