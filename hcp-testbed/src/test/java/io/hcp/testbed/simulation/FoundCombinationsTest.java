@@ -200,4 +200,13 @@ class FoundCombinationsTest {
                 .contains("KUBECTL_RESTORE")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    void finalSnapshot_requestedWhileRetainingATenantWithoutStatus_isTaken() {
+        assertThat(
+                        run(
+                                "1000612,PASSWORDS,RETAIN,ENCRYPT:0:20000,ADOPTION:541:1000,KUBECTL_DELETE_TENANT:5319:3000,OLDER_COPY:7773:3000,KUBECTL_DELETE_TENANT:9267:1000,KUBECTL_APPLY:1627:0"))
+                .contains("KUBECTL_APPLY SNAPSHOT")
+                .doesNotContain("remedy");
+    }
 }

@@ -60,14 +60,16 @@ public record StoreTenants(ClusterDataStores stores, StoreObjects objects, Provi
      * <li>The DataStore is being deleted and its Secret is gone, as when the namespace is deleted. The datastore is
      *     then unreachable, and the tenant's data stays in it.
      * </ul>
+     *
+     * @param hasServed whether the tenant is known to have served, even if a backup has dropped its status
      */
-    public Optional<StoreState> toLeave(TenantRecord deleted) {
+    public Optional<StoreState> toLeave(TenantRecord deleted, boolean hasServed) {
         TenantControlPlane tenant = deleted.spec();
         return tenant.dataStore()
                 .name()
                 .filter(name -> tenant.tenantId().isPresent())
                 .flatMap(objects::find)
-                .filter(found -> found.has(tenant) || deleted.bootstrapped())
+                .filter(found -> found.has(tenant) || deleted.bootstrapped() || hasServed)
                 .filter(found -> found.other(tenant).isEmpty() && isReachable(found, tenant))
                 .filter(found -> !isOthers(found, tenant))
                 .map(found -> new StoreState(found.object().name(), true, true, true));

@@ -53,6 +53,8 @@ public record DeletionPlanner(
      * must not block a deletion.
      */
     public ObservedClusterTenant observe(StoredTenant stored) {
+        boolean hasServed = stored.served() == Served.YES
+                && stored.resource().filter(TenantResource::isWhole).isPresent();
         return new ObservedClusterTenant(
                 stored.recordToDelete(),
                 true,
@@ -69,7 +71,7 @@ public record DeletionPlanner(
                 false,
                 Map.of(),
                 TenantContent.WELL,
-                stored.recordToDelete().flatMap(stores.tenants()::toLeave),
+                stored.recordToDelete().flatMap(record -> stores.tenants().toLeave(record, hasServed)),
                 false,
                 Map.of(),
                 stored.served());
