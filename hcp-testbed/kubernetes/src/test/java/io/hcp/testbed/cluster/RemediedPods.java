@@ -148,7 +148,11 @@ public abstract class RemediedPods {
     }
 
     protected SnapshotFile snapshot() {
-        Path file = directory.resolve("acme.age");
+        return snapshotTo("acme.age");
+    }
+
+    protected SnapshotFile snapshotTo(String fileName) {
+        Path file = directory.resolve(fileName);
         with(hcp -> {
             try {
                 var unused = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());

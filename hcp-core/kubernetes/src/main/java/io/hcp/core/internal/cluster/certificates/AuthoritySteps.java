@@ -90,6 +90,7 @@ public record AuthoritySteps(
         render(secrets, names.serviceAccountKey(), files.text("pki/sa.pub"), files.text("pki/sa.key"));
         editCa(secrets, ca -> annotated(ca, tenant, true));
         // Store the keys from rotations first. If only the original keys were stored, they would be used for signing.
+        // A tenant with other original keys cannot use them.
         if (!files.generations().isEmpty() && !files.areForeignTo(cache.secrets())) {
             cache.createIfAbsent(lease, Models.tree(renderer.secrets().generations(files.generations())));
             editCa(secrets, ca -> ca.withAnnotation(TenantSecrets.ROTATED, String.valueOf(lastRotation)));

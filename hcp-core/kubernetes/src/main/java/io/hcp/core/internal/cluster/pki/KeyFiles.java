@@ -4,6 +4,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
 import io.hcp.pki.Authority;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -37,11 +38,17 @@ public record KeyFiles(SortedMap<String, Octets> files) {
      * created again with the same id. The etcd CA is ignored, because a move to another datastore can replace it.
      */
     public boolean areForeignTo(TenantSecrets tenant) {
-        return Stream.of(Authority.CLUSTER.path() + ".key", Authority.FRONT_PROXY.path() + ".key", "sa.key")
-                .filter(path -> has("pki/" + path))
-                .anyMatch(path -> tenant.read(path)
-                        .filter(own -> !own.equals(text("pki/" + path)))
-                        .isPresent());
+        List<String> comparable = Stream.of(
+                        Authority.CLUSTER.path() + ".key", Authority.FRONT_PROXY.path() + ".key", "sa.key")
+                .filter(path -> has("pki/" + path) && tenant.read(path).isPresent())
+                .toList();
+        if (comparable.isEmpty()) {
+            // The rotated keys include a copy of the first public ServiceAccount key.
+            return tenant.read("sa-1.pub")
+                    .filter(first -> !text("pki/sa.pub").contains(first.strip()))
+                    .isPresent();
+        }
+        return comparable.stream().anyMatch(path -> !tenant.read(path).equals(Optional.of(text("pki/" + path))));
     }
 
     /** Returns only the paths, because the files contain private keys. */

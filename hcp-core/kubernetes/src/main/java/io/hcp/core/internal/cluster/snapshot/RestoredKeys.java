@@ -91,9 +91,9 @@ record RestoredKeys(TenantReader reader, DataRecords records) {
         if (lacksKeys && hasRotatedKeys && files.areForeignTo(secrets)) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
-                    "tenant \"%s\" lacks Secrets with CAs or keys, and the snapshot is of another tenant with the same id"
+                    "tenant \"%s\" lacks Secrets with CAs or keys, and its other keys differ from the snapshot: they are damaged, or the snapshot is of an earlier tenant with the same id"
                             .formatted(secrets.names().tenant()),
-                    "restore the missing Secrets from a backup, or use a snapshot that was taken since the tenant was created");
+                    "restore the Secrets from a backup; or delete any damaged one, and use a snapshot that was taken since the tenant was created");
         }
     }
 

@@ -8,6 +8,7 @@ import io.hcp.api.model.Rotation;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.testbed.cluster.RemediedPods;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,10 +37,24 @@ class PodsPredecessorSnapshotTest extends RemediedPods {
         ClusterObject backup = object("Secret " + secret);
         world.destroy(backup.id());
 
-        assertThat(refused(ErrorKind.BLOCKED, () -> restore("acme", snapshot))).contains("restore the missing Secrets");
+        assertThat(refused(ErrorKind.BLOCKED, () -> restore("acme", snapshot))).contains("restore the Secrets");
 
         bringBack(backup);
         restore("acme", snapshot);
+        assertIsWhole();
+    }
+
+    @Test
+    void restore_onlyRotatedKeysAreLeft_needsASnapshotOfThisTenant() {
+        SnapshotFile earlier = replaceTenant(false);
+        restore("acme", earlier);
+        rotate();
+        SnapshotFile own = snapshotTo("own.age");
+        List.of("Secret acme-ca", "Secret acme-proxy", "Secret acme-sa").forEach(world::destroy);
+
+        assertThat(refused(ErrorKind.BLOCKED, () -> restore("acme", earlier))).contains("since the tenant was created");
+
+        restore("acme", own);
         assertIsWhole();
     }
 
