@@ -209,4 +209,10 @@ class FoundCombinationsTest {
                 .contains("KUBECTL_APPLY SNAPSHOT")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    void olderCopy_whileAnUpgradeWaitsForItsSnapshot_isRepaired() {
+        assertThat(run("1200229,ONE_MEMBER,DELETE,CHANGE_FEATURE:8401:1000,OLDER_COPY:2547:1000"))
+                .contains("version 1.37.2", "OLDER_COPY");
+    }
 }

@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.request.Request;
+import io.hcp.core.internal.cluster.request.RequestWait;
 import io.hcp.core.internal.cluster.request.Scheduled;
 import io.hcp.core.internal.gateway.Lease;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Predicate;
 
 /**
  * The final snapshot of a tenant that is being deleted. It is requested through an ordinary TenantSnapshot, which
@@ -30,8 +30,6 @@ public record LastSnapshot(UnderCluster cluster, ClusterObject tenant, String re
     private static final Duration ANSWERED = Duration.ofMinutes(5);
 
     private static final Duration LONGEST = Duration.ofHours(1);
-
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
     private static final String KEEP =
             "set spec.lifecycle.deletionPolicy to Retain to keep the data where it is instead";
@@ -93,7 +91,8 @@ public record LastSnapshot(UnderCluster cluster, ClusterObject tenant, String re
      */
     public String await(Lease lease, Map<String, String> labels, Runnable onPoll) {
         ClusterObject asked = cluster.objects().get(Kind.SNAPSHOT, name()).orElseGet(() -> ask(lease, labels));
-        awaitEnd(Request::isUntouched, asked, ANSWERED, onPoll)
+        RequestWait wait = new RequestWait(cluster.objects(), asked, onPoll);
+        wait.waitWhile(Request::isUntouched, ANSWERED)
                 .filter(Request::isUntouched)
                 .ifPresent(request -> {
                     throw new HcpException(
@@ -102,7 +101,7 @@ public record LastSnapshot(UnderCluster cluster, ClusterObject tenant, String re
                             "run a process that calls maintain(...) with a snapshot directory so that the snapshot is taken, or "
                                     + KEEP);
                 });
-        Request end = awaitEnd(Request::isOpen, asked, LONGEST, onPoll).orElse(new Request(asked));
+        Request end = wait.waitWhile(Request::isOpen, LONGEST).orElse(new Request(asked));
         if (!end.isDone() || !isOfThisDeletion(end)) {
             throw new HcpException(
                     end.isOpen() ? ErrorKind.TIMEOUT : ErrorKind.BLOCKED,
@@ -116,30 +115,6 @@ public record LastSnapshot(UnderCluster cluster, ClusterObject tenant, String re
                             + KEEP);
         }
         return asked.name();
-    }
-
-    /**
-     * Waits while the TenantSnapshot meets {@code condition}, at most for {@code limit}. Returns its last observed
-     * state.
-     */
-    private Optional<Request> awaitEnd(
-            Predicate<Request> condition, ClusterObject known, Duration limit, Runnable onPoll) {
-        Optional<Request> seen = Optional.of(new Request(known));
-        for (Duration waited = Duration.ZERO; waited.compareTo(limit) < 0; waited = waited.plus(POLL_INTERVAL)) {
-            onPoll.run();
-            seen = cluster.objects()
-                    .await(
-                            Kind.SNAPSHOT,
-                            known.name(),
-                            Optional.empty(),
-                            POLL_INTERVAL,
-                            found -> found.map(Request::new).filter(condition).isEmpty())
-                    .map(Request::new);
-            if (seen.filter(condition).isEmpty()) {
-                return seen;
-            }
-        }
-        return seen;
     }
 
     private boolean isOfThisDeletion(Request request) {

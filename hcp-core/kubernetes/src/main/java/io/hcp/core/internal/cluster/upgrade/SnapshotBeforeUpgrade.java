@@ -3,12 +3,15 @@ package io.hcp.core.internal.cluster.upgrade;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.request.Request;
+import io.hcp.core.internal.cluster.request.RequestWait;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.time.Time;
@@ -17,11 +20,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /** Requests a TenantSnapshot before a spec raises the version by several minor versions, and waits for it. */
 public record SnapshotBeforeUpgrade(
-        UnderCluster cluster, Time time, TenantResourceClient resource, ClusterJournal journal) {
+        UnderCluster cluster,
+        Time time,
+        TenantResourceClient resource,
+        TenantWorkloads workloads,
+        ClusterJournal journal) {
     /** How long to wait for any process to start the snapshot. */
     private static final Duration PICK_UP = Duration.ofMinutes(5);
 
@@ -32,12 +38,13 @@ public record SnapshotBeforeUpgrade(
 
     String take(StepContext context) {
         Request snapshot = request(context);
+        RequestWait wait = new RequestWait(cluster.objects(), snapshot.object(), () -> requireUnchanged(context));
         journal.waitingFor(Optional.of(new Finding(
                 "TakingSnapshot",
                 "waiting for " + snapshot.object().id() + " before the upgrade",
                 "check its status")));
         try {
-            if (await(snapshot, Request::isUntouched, PICK_UP)
+            if (wait.waitWhile(Request::isUntouched, PICK_UP)
                     .filter(Request::isUntouched)
                     .isPresent()) {
                 throw new HcpException(
@@ -47,7 +54,7 @@ public record SnapshotBeforeUpgrade(
                         "configure storage for snapshots in the operator's chart, or call maintain(...) with a snapshot directory"
                                 + OTHERWISE);
             }
-            Request end = await(snapshot, Request::isOpen, LIMIT).orElse(snapshot);
+            Request end = wait.waitWhile(Request::isOpen, LIMIT).orElse(snapshot);
             if (!end.isDone()) {
                 throw new HcpException(
                         ErrorKind.BLOCKED,
@@ -89,14 +96,16 @@ public record SnapshotBeforeUpgrade(
         }
     }
 
-    private Optional<Request> await(Request snapshot, Predicate<Request> waiting, Duration limit) {
-        return cluster.objects()
-                .await(
-                        Kind.SNAPSHOT,
-                        snapshot.object().name(),
-                        Optional.empty(),
-                        limit,
-                        found -> found.map(Request::new).filter(waiting).isEmpty())
-                .map(Request::new);
+    /**
+     * Forces a new plan if the spec has changed or a workload is gone. This operation holds the tenant's lease, so no
+     * other process can repair the tenant while the snapshot keeps failing.
+     */
+    private void requireUnchanged(StepContext context) {
+        resource.require();
+        boolean lacksEtcd = PodTopology.members(context.spec()) > 0
+                && workloads.etcd().filter(set -> set.replicas() > 0).isEmpty();
+        if (lacksEtcd || workloads.deployment().isEmpty()) {
+            throw context.changedMeanwhile();
+        }
     }
 }
