@@ -215,4 +215,21 @@ class FoundCombinationsTest {
         assertThat(run("1200229,ONE_MEMBER,DELETE,CHANGE_FEATURE:8401:1000,OLDER_COPY:2547:1000"))
                 .contains("version 1.37.2", "OLDER_COPY");
     }
+
+    @Test
+    void newTarget_halfUpgradedReplicasHaveOlderCertificates_areRepairedFirst() {
+        assertThat(
+                        run(
+                                "1301217,THREE_MEMBERS,RETAIN,ROTATE:3135:180000,ROTATE:8484:180000,CHANGE_FEATURE:1950:8000,KUBECTL_FOREIGN_SECRET:6290:3000,OLDER_COPY:3129:0,OLDER_COPY:4060:300,CHANGE_FEATURE:8676:60000"))
+                .contains("OLDER_COPY ALL_SECRETS", "version 1.37.2");
+    }
+
+    @Test
+    void upgradeOperation_specRedirectsAnOpenUpgradeToItsVersion_takesItOver() {
+        assertThat(
+                        run(
+                                "1301539,ONE_MEMBER,SNAPSHOT,UPGRADE:941:1000,ROTATE:8100:1000,KUBECTL_SNAPSHOT:6385:20000,UPGRADE:7098:1000"))
+                .contains("request-4 1.37.2")
+                .doesNotContain("remedy");
+    }
 }

@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.state.StatusView;
@@ -150,12 +151,15 @@ public record ChangeRequests(
     }
 
     private Optional<String> upgrade(Request request, Lease lease) {
+        Upgrade upgrade = Documents.read(
+                UpgradeSchema.UPGRADE,
+                request.object().with(null, "spec", UPGRADE, RECIPIENT).object("spec", UPGRADE));
         TenantUpgrade tenant = upgrades.apply(request.tenant());
         Optional<String> id = request.object().uid();
         Optional<TenantUpgrade.Progress> progress = tenant.progress();
         Optional<TenantUpgrade.Progress> running =
                 progress.filter(found -> !found.remaining().isEmpty());
-        if (running.isPresent()) {
+        if (running.isPresent() && !isAwaited(request, upgrade)) {
             return Optional.of("remaining versions: " + running.get().remaining());
         }
         progress.filter(found -> found.request().equals(id))
@@ -166,9 +170,7 @@ public record ChangeRequests(
                             "the upgrade has stopped: " + problem,
                             "fix the cause, then create a TenantOperation with a different name");
                 });
-        Upgrade upgrade = Documents.read(
-                UpgradeSchema.UPGRADE,
-                request.object().with(null, "spec", UPGRADE, RECIPIENT).object("spec", UPGRADE));
+
         TenantControlPlane present = runningSpec(request);
         boolean isOwn = progress.filter(found -> found.request().equals(id)).isPresent();
         if (present.kubernetesVersion().equals(upgrade.version())) {
@@ -203,6 +205,14 @@ public record ChangeRequests(
                         .map(Request::new)
                         .flatMap(snapshot -> snapshot.message().map(message -> "; " + snapshot + ": " + message))
                         .orElse(""));
+    }
+
+    /** An open upgrade that the spec has redirected to the requested version waits for this request's checks. */
+    private boolean isAwaited(Request request, Upgrade upgrade) {
+        return cluster.objects()
+                .get(Kind.TENANT, request.tenant())
+                .filter(tenant -> UpgradeState.isRedirected(tenant, upgrade.version()))
+                .isPresent();
     }
 
     private boolean lacksSnapshot(Request request) {

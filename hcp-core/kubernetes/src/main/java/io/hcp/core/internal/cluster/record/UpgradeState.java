@@ -91,6 +91,16 @@ public record UpgradeState(
         return of(tenant).filter(UpgradeState::isInProgress);
     }
 
+    /** Returns whether the spec has redirected an open upgrade to this version, which has not been checked yet. */
+    public static boolean isRedirected(ClusterObject tenant, KubernetesVersion version) {
+        return inProgress(tenant)
+                        .filter(open -> open.target().equals(version) && !open.reached.equals(version))
+                        .isPresent()
+                && stored(tenant)
+                        .filter(before -> before.target().equals(version))
+                        .isEmpty();
+    }
+
     private static List<KubernetesVersion> versions(ClusterObject tree, String field) {
         return tree.texts(field).stream().map(KubernetesVersion::parse).toList();
     }

@@ -127,14 +127,17 @@ public record ClusterUpgrade(
         boolean inSpec = resource.spec().kubernetesVersion().equals(upgrade.version());
         List<KubernetesVersion> failed =
                 UpgradeState.of(resource.object()).map(UpgradeState::failed).orElse(List.of());
-        return new UpgradeState(
-                        request, present, List.of(), false, Optional.empty(), inSpec, failed, OptionalInt.empty())
+        OptionalInt formerRevision = UpgradeState.inProgress(resource.object())
+                .map(UpgradeState::formerRevision)
+                .orElse(OptionalInt.empty());
+        return new UpgradeState(request, present, List.of(), false, Optional.empty(), inSpec, failed, formerRevision)
                 .along(UpgradePath.of(present, upgrade));
     }
 
     /** Returns the upgrade in progress. Throws if it targets a different version. */
     private Optional<UpgradeState> underWay(TenantResource resource, Upgrade upgrade) {
-        Optional<UpgradeState> running = UpgradeState.inProgress(resource.object());
+        Optional<UpgradeState> running = UpgradeState.inProgress(resource.object())
+                .filter(any -> !UpgradeState.isRedirected(resource.object(), upgrade.version()));
         running.map(UpgradeState::target)
                 .filter(last -> !last.equals(upgrade.version()))
                 .ifPresent(last -> {

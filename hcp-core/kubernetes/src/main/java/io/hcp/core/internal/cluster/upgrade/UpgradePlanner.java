@@ -35,7 +35,7 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
                     isRevoking(stored) ? Position.LAST : Position.WHEN_READY,
                     blockers);
         }
-        if (position == Position.LAST && !blockers.isEmpty()) {
+        if (needsRepair(blockers) || (position == Position.LAST && !blockers.isEmpty())) {
             return new VersionChange(
                     state.reached(),
                     plan -> {},
@@ -74,9 +74,7 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
                 .flatMap(TenantRecord::servedVersion)
                 .filter(served -> served.compareTo(state.reached()) > 0)
                 .isPresent();
-        // Replicas that do not answer the preflight checks may need the rest of the plan, such as new certificates.
-        boolean needsRepair = blockers.stream().anyMatch(blocker -> blocker.kind() == ErrorKind.TENANT_API);
-        if ((isRevoking(stored) || needsRepair) && !hasNewReplicas) {
+        if ((isRevoking(stored) || needsRepair(blockers)) && !hasNewReplicas) {
             return Position.LAST;
         }
         boolean runs = stored.deployment().isPresent()
@@ -87,6 +85,11 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
         return changesEtcd(state.reached(), state.next())
                 ? Position.INSTEAD_OF_BOTH_ROLLS
                 : Position.INSTEAD_OF_REPLICA_ROLL;
+    }
+
+    /** Replicas that do not answer the preflight checks may need other steps of the plan, such as new certificates. */
+    private static boolean needsRepair(List<Obstacle> blockers) {
+        return blockers.stream().anyMatch(blocker -> blocker.kind() == ErrorKind.TENANT_API);
     }
 
     private static boolean changesEtcd(KubernetesVersion from, KubernetesVersion to) {
