@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "4e985ff3"
-inputs: "17fa02045e5a7281"
-date: "2026-12-27"
+commit: "8f761f5c"
+inputs: "8547cb6d14690992"
+date: "2026-12-28"
 hardware: "2 cores, 24 GiB"
-seconds: 283
+seconds: 343
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\
