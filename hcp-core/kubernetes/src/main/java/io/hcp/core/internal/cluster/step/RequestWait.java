@@ -1,13 +1,14 @@
-package io.hcp.core.internal.cluster.request;
+package io.hcp.core.internal.cluster.step;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.request.Request;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Waits for some process to work on a request.
+ * Lets a step wait until a process has worked on a TenantSnapshot or TenantOperation.
  *
  * @param onPoll runs at the start and then periodically; it ends a pointless wait by throwing
  */
