@@ -225,7 +225,7 @@ class FoundCombinationsTest {
     }
 
     @Test
-    void upgradeOperation_specRedirectsAnOpenUpgradeToItsVersion_takesItOver() {
+    void upgradeOperation_specRedirectsAnOpenUpgradeToItsVersion_followsIt() {
         assertThat(
                         run(
                                 "1301539,ONE_MEMBER,SNAPSHOT,UPGRADE:941:1000,ROTATE:8100:1000,KUBECTL_SNAPSHOT:6385:20000,UPGRADE:7098:1000"))

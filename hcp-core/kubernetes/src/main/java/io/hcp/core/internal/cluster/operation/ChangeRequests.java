@@ -12,7 +12,6 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.state.StatusView;
@@ -151,15 +150,12 @@ public record ChangeRequests(
     }
 
     private Optional<String> upgrade(Request request, Lease lease) {
-        Upgrade upgrade = Documents.read(
-                UpgradeSchema.UPGRADE,
-                request.object().with(null, "spec", UPGRADE, RECIPIENT).object("spec", UPGRADE));
         TenantUpgrade tenant = upgrades.apply(request.tenant());
         Optional<String> id = request.object().uid();
         Optional<TenantUpgrade.Progress> progress = tenant.progress();
         Optional<TenantUpgrade.Progress> running =
                 progress.filter(found -> !found.remaining().isEmpty());
-        if (running.isPresent() && !isAwaited(request, upgrade)) {
+        if (running.isPresent()) {
             return Optional.of("remaining versions: " + running.get().remaining());
         }
         progress.filter(found -> found.request().equals(id))
@@ -170,7 +166,9 @@ public record ChangeRequests(
                             "the upgrade has stopped: " + problem,
                             "fix the cause, then create a TenantOperation with a different name");
                 });
-
+        Upgrade upgrade = Documents.read(
+                UpgradeSchema.UPGRADE,
+                request.object().with(null, "spec", UPGRADE, RECIPIENT).object("spec", UPGRADE));
         TenantControlPlane present = runningSpec(request);
         boolean isOwn = progress.filter(found -> found.request().equals(id)).isPresent();
         if (present.kubernetesVersion().equals(upgrade.version())) {
@@ -199,6 +197,12 @@ public record ChangeRequests(
         if (opening.isAfter(now) && findSnapshot(request).isEmpty()) {
             return Optional.of("the maintenance window opens at " + opening);
         }
+        // Starting replaces the state from which the previous request reads its outcome. That request would start again.
+        Optional<Request> previous =
+                progress.flatMap(TenantUpgrade.Progress::request).flatMap(this::findOpen);
+        if (previous.isPresent()) {
+            return Optional.of(previous.get().object().id() + " has yet to report the end of its upgrade");
+        }
         tenant.start(upgrade, id, () -> hasSnapshot(request, lease));
         return Optional.of("the preflight checks passed"
                 + findSnapshot(request)
@@ -207,12 +211,12 @@ public record ChangeRequests(
                         .orElse(""));
     }
 
-    /** An open upgrade that the spec has redirected to the requested version waits for this request's checks. */
-    private boolean isAwaited(Request request, Upgrade upgrade) {
-        return cluster.objects()
-                .get(Kind.TENANT, request.tenant())
-                .filter(tenant -> UpgradeState.isRedirected(tenant, upgrade.version()))
-                .isPresent();
+    private Optional<Request> findOpen(String uid) {
+        return cluster.objects().list(Kind.OPERATION, Map.of()).stream()
+                .filter(object -> object.uid().equals(Optional.of(uid)))
+                .map(Request::new)
+                .filter(Request::isOpen)
+                .findFirst();
     }
 
     private boolean lacksSnapshot(Request request) {

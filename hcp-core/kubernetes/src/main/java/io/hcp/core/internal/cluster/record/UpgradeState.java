@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * The current or last upgrade of a tenant, stored in an annotation on its custom resource. No I/O.
  *
- * @param request identifies the object that requested the upgrade
+ * @param request identifies the last object that requested an upgrade. Later upgrades keep it, so that this object
+ *     fails instead of starting again
  * @param reached the version at which every replica has passed its check, and to which a failure rolls back
  * @param remaining the versions still to apply; the first equals {@code reached} while etcd and add-ons catch up with
  *     the replicas
@@ -47,19 +48,36 @@ public record UpgradeState(
                 .toList();
     }
 
-    /** Returns the state of an upgrade to the version in the spec. */
+    /** Returns the state of an upgrade to the version in the spec, which follows the upgrade {@code last}. */
     public static UpgradeState toSpec(
-            KubernetesVersion from, List<KubernetesVersion> path, List<KubernetesVersion> failed) {
+            Optional<UpgradeState> last, KubernetesVersion from, List<KubernetesVersion> path) {
         return new UpgradeState(
-                Optional.empty(), from, path, true, Optional.empty(), true, failed, OptionalInt.empty());
+                last.flatMap(UpgradeState::request),
+                from,
+                path,
+                true,
+                Optional.empty(),
+                true,
+                last.map(UpgradeState::failed).orElse(List.of()),
+                OptionalInt.empty());
     }
 
-    /** Reads the state from a custom resource, adjusted to the version in its spec. */
+    /**
+     * Reads the state from a custom resource, adjusted to the version in its spec. Another version in the spec ends an
+     * upgrade that is between two versions, and becomes the target of any other.
+     */
     public static Optional<UpgradeState> of(ClusterObject tenant) {
+        return stored(tenant)
+                .flatMap(state -> specVersion(tenant)
+                        .map(version -> state.isRedirectedBy(version) && state.isBetweenVersions(tenant)
+                                ? state.stoppedBy(version)
+                                : state.at(version)));
+    }
+
+    /** Returns {@code spec.kubernetes.version}; empty if it is invalid. */
+    public static Optional<KubernetesVersion> specVersion(ClusterObject tenant) {
         try {
-            return stored(tenant)
-                    .map(state -> state.at(KubernetesVersion.parse(
-                            tenant.text("spec", "kubernetes", "version").orElse(""))));
+            return tenant.text("spec", "kubernetes", "version").map(KubernetesVersion::parse);
         } catch (InvalidSpecException e) {
             return Optional.empty();
         }
@@ -91,14 +109,28 @@ public record UpgradeState(
         return of(tenant).filter(UpgradeState::isInProgress);
     }
 
-    /** Returns whether the spec has redirected an open upgrade to this version, which has not been checked yet. */
-    public static boolean isRedirected(ClusterObject tenant, KubernetesVersion version) {
-        return inProgress(tenant)
-                        .filter(open -> open.target().equals(version) && !open.reached.equals(version))
-                        .isPresent()
-                && stored(tenant)
-                        .filter(before -> before.target().equals(version))
-                        .isEmpty();
+    /** Returns whether this upgrade is in progress, and a spec with this version asks for another one. */
+    public boolean isRedirectedBy(KubernetesVersion specVersion) {
+        return isInProgress() && !expects(specVersion) && !specVersion.equals(target());
+    }
+
+    /** Returns the version that the tenant runs once the rollout or rollback that has begun is complete. */
+    public KubernetesVersion begunVersion(ClusterObject tenant) {
+        return new TenantResource(tenant)
+                .recordAnnotation()
+                .flatMap(RecordAnnotation::servedVersion)
+                .filter(served -> served.compareTo(reached) > 0 && !isRollingBack())
+                .orElse(reached);
+    }
+
+    private boolean isBetweenVersions(ClusterObject tenant) {
+        return !isRollingBack()
+                && !next().equals(reached)
+                && begunVersion(tenant).equals(reached);
+    }
+
+    private UpgradeState stoppedBy(KubernetesVersion specVersion) {
+        return stopped("spec.kubernetes.version was changed to " + specVersion);
     }
 
     private static List<KubernetesVersion> versions(ClusterObject tree, String field) {
@@ -119,7 +151,7 @@ public record UpgradeState(
                         Stream.of(specVersion).filter(version -> version.compareTo(reached) > 0))
                 .toList();
         return specVersion.compareTo(reached) < 0 || path.isEmpty()
-                ? stopped("spec.kubernetes.version was changed to " + specVersion)
+                ? stoppedBy(specVersion)
                 : new UpgradeState(request, reached, path, true, Optional.empty(), true, failed, formerRevision);
     }
 

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.state;
 
-import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -100,7 +99,7 @@ record KnownDataRecord(
     private static ClusterObject withState(ClusterObject tenant, DataRecord record, KeyProgress present) {
         return new TenantResource(tenant)
                 .recordAnnotation()
-                .flatMap(state -> Optional.of(record.correct(state, specVersion(tenant), present))
+                .flatMap(state -> Optional.of(record.correct(state, UpgradeState.specVersion(tenant), present))
                         .filter(corrected -> !corrected.equals(state)))
                 .map(corrected -> tenant.withAnnotation(TenantResource.RECORD_ANNOTATION, corrected.text()))
                 .orElse(tenant);
@@ -140,25 +139,17 @@ record KnownDataRecord(
         }
         UpgradeState state = stored.filter(
                         open -> open.isInProgress() && open.reached().equals(passed))
-                .orElseGet(() -> UpgradeState.toSpec(passed, List.of(started.get()), List.of()));
-        return (specVersion(tenant).equals(Optional.of(passed)) ? state.withdrawn() : state).on(tenant);
+                .orElseGet(() -> UpgradeState.toSpec(Optional.empty(), passed, List.of(started.get())));
+        return (UpgradeState.specVersion(tenant).equals(Optional.of(passed)) ? state.withdrawn() : state).on(tenant);
     }
 
     /** Returns the custom resource with the Kubernetes version that its data needs, if its spec has an older one. */
     ClusterObject withNeededVersion(ClusterObject tenant) {
         return newest(tenant)
                 .filter(record ->
-                        specVersion(tenant).filter(record::needsNewerThan).isPresent())
+                        UpgradeState.specVersion(tenant).filter(record::needsNewerThan).isPresent())
                 .flatMap(DataRecord::version)
                 .map(version -> tenant.with(version.toString(), "spec", "kubernetes", "version"))
                 .orElse(tenant);
-    }
-
-    private static Optional<KubernetesVersion> specVersion(ClusterObject tenant) {
-        try {
-            return tenant.text("spec", "kubernetes", "version").map(KubernetesVersion::parse);
-        } catch (InvalidSpecException e) {
-            return Optional.empty();
-        }
     }
 }

@@ -15,6 +15,7 @@ import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the spec that a tenant was last reconciled to. No I/O. */
 public final class LastSpec {
@@ -81,30 +82,35 @@ public final class LastSpec {
     }
 
     /**
-     * Returns the spec of a custom resource with the version that runs, unless an upgrade is in progress. So a tenant
-     * whose latest spec was rejected finishes or rolls back an upgrade, but does not start one.
+     * Returns an accepted spec with the version that runs, unless an upgrade is in progress. So a tenant whose latest
+     * spec was rejected finishes or rolls back an upgrade, but does not start one.
+     *
+     * @param accepted the custom resource with the accepted spec
+     * @param rejected the custom resource as the user wrote it
      */
-    static Map<String, Object> withoutNewUpgrade(ClusterObject object) {
-        TenantResource tenant = new TenantResource(object);
+    static Map<String, Object> withoutNewUpgrade(ClusterObject accepted, ClusterObject rejected) {
+        TenantResource tenant = new TenantResource(accepted);
         return tenant.recordIfIntact()
                 .flatMap(record -> Optional.of(
-                                UpgradeState.inProgress(object).isEmpty()
+                                UpgradeState.inProgress(accepted).isEmpty()
                                         ? RunningVersion.withoutUpgrade(tenant)
-                                        : withoutNewTarget(record, object))
+                                        : withoutNewTarget(record, accepted, rejected))
                         .filter(running -> !running.equals(record)))
-                .map(running -> TenantResource.with(object, running))
-                .orElse(object)
+                .map(running -> TenantResource.with(accepted, running))
+                .orElse(accepted)
                 .object("spec");
     }
 
-    /** A plan that put a revocation or a repair first has accepted its spec, even if the new target is blocked. */
-    private static TenantRecord withoutNewTarget(TenantRecord record, ClusterObject object) {
-        return UpgradeState.stored(object)
-                .filter(begun -> begun.isInProgress()
-                        && begun.target().compareTo(record.spec().kubernetesVersion()) < 0)
-                .map(begun ->
-                        begun.inSpec() ? begun.target() : record.servedSpec().kubernetesVersion())
-                .map(version -> record.withSpec(RunningVersion.specAt(record.spec(), version)))
+    /**
+     * Stops at the version that has begun if the user no longer wants the upgrade's target. The accepted spec can have
+     * the new target too, because a plan that puts a revocation or a repair first accepts it unchecked.
+     */
+    private static TenantRecord withoutNewTarget(TenantRecord record, ClusterObject accepted, ClusterObject rejected) {
+        return UpgradeState.stored(accepted)
+                .filter(upgrade -> Stream.of(accepted, rejected)
+                        .flatMap(object -> UpgradeState.specVersion(object).stream())
+                        .anyMatch(upgrade::isRedirectedBy))
+                .map(upgrade -> record.withSpec(RunningVersion.specAt(record.spec(), upgrade.begunVersion(accepted))))
                 .orElse(record);
     }
 }

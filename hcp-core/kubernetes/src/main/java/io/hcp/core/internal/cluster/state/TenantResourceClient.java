@@ -119,7 +119,7 @@ public final class TenantResourceClient {
     public synchronized boolean useLastAcceptedSpec(Finding refusal) {
         Optional<ClusterObject> written = read().map(TenantResource::object).filter(object -> !object.isDeleting());
         substitute = written.flatMap(object -> LastSpec.of(object)
-                .map(spec -> LastSpec.withoutNewUpgrade(copies().withNeededVersion(object.with(spec, "spec"))))
+                .map(spec -> LastSpec.withoutNewUpgrade(copies().withNeededVersion(object.with(spec, "spec")), object))
                 .map(spec -> new RefusedSpec(object.generation(), spec, refusal)));
         return substitute.isPresent();
     }

@@ -125,19 +125,22 @@ public record ClusterUpgrade(
         KubernetesVersion present =
                 RunningVersion.withoutUpgrade(resource).spec().kubernetesVersion();
         boolean inSpec = resource.spec().kubernetesVersion().equals(upgrade.version());
-        List<KubernetesVersion> failed =
-                UpgradeState.of(resource.object()).map(UpgradeState::failed).orElse(List.of());
-        OptionalInt formerRevision = UpgradeState.inProgress(resource.object())
-                .map(UpgradeState::formerRevision)
-                .orElse(OptionalInt.empty());
-        return new UpgradeState(request, present, List.of(), false, Optional.empty(), inSpec, failed, formerRevision)
+        Optional<UpgradeState> last = UpgradeState.of(resource.object());
+        return new UpgradeState(
+                        request.or(() -> last.flatMap(UpgradeState::request)),
+                        present,
+                        List.of(),
+                        false,
+                        Optional.empty(),
+                        inSpec,
+                        last.map(UpgradeState::failed).orElse(List.of()),
+                        OptionalInt.empty())
                 .along(UpgradePath.of(present, upgrade));
     }
 
     /** Returns the upgrade in progress. Throws if it targets a different version. */
     private Optional<UpgradeState> underWay(TenantResource resource, Upgrade upgrade) {
-        Optional<UpgradeState> running = UpgradeState.inProgress(resource.object())
-                .filter(any -> !UpgradeState.isRedirected(resource.object(), upgrade.version()));
+        Optional<UpgradeState> running = UpgradeState.inProgress(resource.object());
         running.map(UpgradeState::target)
                 .filter(last -> !last.equals(upgrade.version()))
                 .ifPresent(last -> {

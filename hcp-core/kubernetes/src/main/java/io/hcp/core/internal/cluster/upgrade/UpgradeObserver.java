@@ -46,11 +46,11 @@ public record UpgradeObserver(
                 : running(stored, before.get())
                         .filter(running -> running.compareTo(spec.kubernetesVersion()) < 0)
                         .map(running -> UpgradeState.toSpec(
+                                last,
                                 running,
                                 UpgradePath.of(
                                         running,
-                                        Upgrade.to(spec.kubernetesVersion().toString())),
-                                last.map(UpgradeState::failed).orElse(List.of())))
+                                        Upgrade.to(spec.kubernetesVersion().toString()))))
                         .map(state -> started(kind, spec, state, last));
         return pending.map(upgrade -> planner.of(withEtcdAhead(upgrade, stored), stored));
     }
@@ -122,12 +122,18 @@ public record UpgradeObserver(
                 .toList();
         Optional<UpgradeState> before = stored.resource().flatMap(tenant -> UpgradeState.stored(tenant.object()));
         boolean hasNewTarget = !state.target().equals(state.reached())
-                && before.filter(old -> old.isInProgress() && old.target().equals(state.target()))
+                && before.filter(old -> old.isInProgress() && hasChecked(old, state.target()))
                         .isEmpty();
         return Optional.of(
                 hasNewTarget
                         ? started(kind, spec, state.withPath(path), before)
                         : new PendingUpgrade(state.along(path), path, Start.RESUME, Findings.NONE));
+    }
+
+    /** The checks of an upgrade cover each version on its path, except one that has failed since. */
+    private static boolean hasChecked(UpgradeState upgrade, KubernetesVersion version) {
+        return upgrade.target().equals(version)
+                || (upgrade.remaining().contains(version) && !upgrade.isRollingBack());
     }
 
     /**
