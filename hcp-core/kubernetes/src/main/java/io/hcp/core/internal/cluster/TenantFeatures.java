@@ -271,7 +271,7 @@ final class TenantFeatures implements ManagedTenant {
                 b.status,
                 rollouts.controlPlane(),
                 new CheckedRollout(b.time, b.watch, b.apiServers),
-                new SnapshotBeforeUpgrade(b.cluster, b.time, b.resource, b.workloads, b.journal),
+                new SnapshotBeforeUpgrade(b.cluster, b.time, b.reader, b.journal),
                 operations);
         return new UpgradeObserver(
                 operations,

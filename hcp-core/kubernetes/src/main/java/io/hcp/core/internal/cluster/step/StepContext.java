@@ -105,10 +105,19 @@ public final class StepContext {
         });
     }
 
-    private TenantRecord view(TenantRecord stored) {
+    /** Throws if the cached custom resource has another spec than the plan. */
+    public void requireSpecAsPlanned() {
+        requireAsPlanned(tenant.resource.record());
+    }
+
+    private void requireAsPlanned(TenantRecord stored) {
         if (!AssignedEndpoint.isSame(stored.spec(), expectedSpec(stored))) {
             throw changedMeanwhile();
         }
+    }
+
+    private TenantRecord view(TenantRecord stored) {
+        requireAsPlanned(stored);
         return version.map(other -> stored.withSpec(RunningVersion.specAt(stored.spec(), other)))
                 .orElse(stored);
     }

@@ -3,14 +3,13 @@ package io.hcp.core.internal.cluster.upgrade;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.state.Finding;
-import io.hcp.core.internal.cluster.state.TenantResourceClient;
-import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.state.ObservedChanges;
+import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.step.RequestWait;
 import io.hcp.core.internal.cluster.step.StepContext;
@@ -20,13 +19,14 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Requests a TenantSnapshot before a spec raises the version by several minor versions, and waits for it. */
 public record SnapshotBeforeUpgrade(
         UnderCluster cluster,
         Time time,
-        TenantResourceClient resource,
-        TenantWorkloads workloads,
+        TenantReader reader,
         ClusterJournal journal) {
     /** How long to wait for any process to start the snapshot. */
     private static final Duration PICK_UP = Duration.ofMinutes(5);
@@ -38,7 +38,9 @@ public record SnapshotBeforeUpgrade(
 
     String take(StepContext context) {
         Request snapshot = request(context);
-        RequestWait wait = new RequestWait(cluster.objects(), snapshot.object(), () -> requireUnchanged(context));
+        Set<String> planned = objectVersions();
+        RequestWait wait =
+                new RequestWait(cluster.objects(), snapshot.object(), () -> requireUnchanged(context, planned));
         journal.waitingFor(Optional.of(new Finding(
                 "TakingSnapshot",
                 "waiting for " + snapshot.object().id() + " before the upgrade",
@@ -73,7 +75,7 @@ public record SnapshotBeforeUpgrade(
     /** Returns the TenantSnapshot of a recent attempt, or creates one. */
     private Request request(StepContext context) {
         TenantControlPlane spec = context.spec();
-        String whose = resource.require().object().uid().orElse("") + " " + spec.kubernetesVersion();
+        String whose = reader.resource().require().object().uid().orElse("") + " " + spec.kubernetesVersion();
         String prefix = spec.name() + "-before-upgrade-" + HexFormat.of().toHexDigits(whose.hashCode()) + "-";
         Instant oldest = cluster.serverTime(time.instant()).minus(LIMIT);
         for (int number = 1; ; number++) {
@@ -97,15 +99,20 @@ public record SnapshotBeforeUpgrade(
     }
 
     /**
-     * Forces a new plan if the spec has changed or a workload is gone. This operation holds the tenant's lease, so no
-     * other process can repair the tenant while the snapshot keeps failing.
+     * Forces a new plan if the spec or one of the tenant's objects has changed. This operation holds the tenant's
+     * lease, so no other process can repair the tenant or revoke its keys during the wait.
      */
-    private void requireUnchanged(StepContext context) {
-        resource.require();
-        boolean lacksEtcd = PodTopology.members(context.spec()) > 0
-                && workloads.etcd().filter(set -> set.replicas() > 0).isEmpty();
-        if (lacksEtcd || workloads.deployment().isEmpty()) {
+    private void requireUnchanged(StepContext context, Set<String> planned) {
+        if (reader.read().resource().isEmpty() || !objectVersions().equals(planned)) {
             throw context.changedMeanwhile();
         }
+        context.requireSpecAsPlanned();
+    }
+
+    private Set<String> objectVersions() {
+        return Kind.OWNED.stream()
+                .flatMap(kind -> reader.cache().all(kind).stream())
+                .map(ObservedChanges::version)
+                .collect(Collectors.toSet());
     }
 }
