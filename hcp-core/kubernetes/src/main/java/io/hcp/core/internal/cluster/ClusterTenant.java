@@ -55,7 +55,7 @@ final class ClusterTenant implements EngineTenant {
     /** The custom resource as it was when the reconcile was planned. */
     private volatile Optional<TenantResource> reconciled = Optional.empty();
 
-    private record Prepared(ClusterPlan planned, TenantFeatures features) implements PreparedPlan {
+    private record Prepared(ClusterPlan planned, ClusterTenant tenant) implements PreparedPlan {
         @Override
         public Plan plan() {
             return planned.plan();
@@ -63,6 +63,7 @@ final class ClusterTenant implements EngineTenant {
 
         @Override
         public String run(PlanStep step, TenantLease lease) {
+            TenantFeatures features = tenant.features;
             String evidence =
                     planned.steps().step(step.id()).run(features.contexts.create((Lease) lease, planned.steps()));
             if (plan().kind() != PlanKind.DELETE) {
@@ -73,7 +74,11 @@ final class ClusterTenant implements EngineTenant {
 
         @Override
         public Optional<PreparedPlan> recover(HcpException failure, TenantLease lease) {
-            return features.planning.toRollBack(plan()).map(rollback -> new Prepared(rollback, features));
+            return tenant.features
+                    .planning
+                    .toRollBack(plan())
+                    .map(tenant::prepare)
+                    .or(() -> tenant.revokeWithLastReadySpec(plan(), failure));
         }
     }
 
@@ -107,9 +112,21 @@ final class ClusterTenant implements EngineTenant {
 
     @Override
     public Optional<PreparedPlan> planWithLastSpec(HcpException refusal) {
-        if (!base.resource.useLastAcceptedSpec(Finding.of(refusal))) {
+        return base.resource.useLastAcceptedSpec(Finding.of(refusal)) ? planWithEarlierSpec() : Optional.empty();
+    }
+
+    /** New keys need new pods, so a spec whose pods do not start is set aside until a revocation is done. */
+    private Optional<PreparedPlan> revokeWithLastReadySpec(Plan failed, HcpException failure) {
+        if (!features.planning.delaysRevocation(failed, failure)
+                || !base.resource.useLastReadySpec(Finding.of(failure))) {
             return Optional.empty();
         }
+        Optional<PreparedPlan> planned = planWithEarlierSpec();
+        planned.ifPresent(work -> base.journal.executing(work.plan().wanted()));
+        return planned;
+    }
+
+    private Optional<PreparedPlan> planWithEarlierSpec() {
         Optional<ClusterPlan> planned = Optional.empty();
         try {
             planned = features.planning.toLastAccepted();
@@ -124,7 +141,7 @@ final class ClusterTenant implements EngineTenant {
     }
 
     private PreparedPlan prepare(ClusterPlan planned) {
-        return new Prepared(planned, features);
+        return new Prepared(planned, this);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
@@ -15,8 +17,11 @@ import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rotation.RotationPlanner;
 import io.hcp.core.internal.cluster.rotation.RotationState;
+import io.hcp.core.internal.cluster.rotation.RotationText;
+import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
@@ -27,6 +32,7 @@ import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.rules.ClusterRules;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads a tenant's objects, and delegates each request (apply, reconcile or delete) to the responsible planner. */
 record TenantPlanning(
@@ -38,6 +44,9 @@ record TenantPlanning(
         UpgradeObserver upgrade,
         DeletionPlanner deletion,
         Adopter adopter) {
+    private static final Set<ErrorKind> ROLLOUT_FAILURES =
+            Set.of(ErrorKind.TIMEOUT, ErrorKind.COMPONENT_FAILED, ErrorKind.COMPONENT_UNAVAILABLE);
+
     ClusterPlan toApply(TenantControlPlane submitted) {
         List<Problem> problems = SpecValidator.problems(submitted, ClusterRules.ALL);
         StoredTenant stored = reader.read();
@@ -133,6 +142,23 @@ record TenantPlanning(
     /** Returns the plan that rolls an upgrade back, if one of its replicas has failed during this plan. */
     Optional<ClusterPlan> toRollBack(Plan failed) {
         return upgrade.planner().needsRollback(failed) ? Optional.of(toReconcile(reader.read())) : Optional.empty();
+    }
+
+    /**
+     * Returns whether a revocation waits because this plan could not roll out a new spec. An upgrade does not count,
+     * because it has its own rollback.
+     */
+    boolean delaysRevocation(Plan failed, HcpException failure) {
+        return failed.kind() == PlanKind.RECONCILE
+                && ROLLOUT_FAILURES.contains(failure.kind())
+                && resource.known()
+                        .map(TenantResource::object)
+                        .filter(tenant -> LastSpec.lastReady(tenant).isPresent()
+                                && UpgradeState.inProgress(tenant).isEmpty())
+                        .isPresent()
+                && RotationText.of(reader.cache().readSecrets())
+                        .filter(RotationState::isRevoking)
+                        .isPresent();
     }
 
     ClusterPlan toDelete() {

@@ -145,6 +145,11 @@ public record RotationState(
         return request.pauseAt().equals(Optional.of(stage));
     }
 
+    /** Returns whether this is a revocation that has work left and is not paused. */
+    public boolean isRevoking() {
+        return !isDone() && !isPaused() && request.revoke();
+    }
+
     /** Returns how long the old keys stay accepted after the new keys start signing. */
     public Duration overlap() {
         return hasUsers() && !request.revoke() ? request.overlap().orElse(DEFAULT_OVERLAP) : Duration.ZERO;

@@ -29,6 +29,7 @@ public final class LastSpec {
     public static Optional<Map<String, Object>> of(ClusterObject object) {
         Optional<JournalEntry> last = new StatusView(object).journal();
         return noted(object, last)
+                .map(ReconciledSpec::spec)
                 .or(() -> last.filter(entry -> isDone(entry) && isObserved(object))
                         .map(entry -> object.object("spec")));
     }
@@ -55,10 +56,14 @@ public final class LastSpec {
                 .filter(address -> !NodeProxy.isOfNodes(address));
     }
 
-    private static Optional<Map<String, Object>> noted(ClusterObject object, Optional<JournalEntry> last) {
+    /** Returns the spec with which the tenant was last ready. Empty if that is the last reconciled spec, or unknown. */
+    public static Optional<Map<String, Object>> lastReady(ClusterObject object) {
+        return noted(object, new StatusView(object).journal()).flatMap(ReconciledSpec::lastReady);
+    }
+
+    private static Optional<ReconciledSpec> noted(ClusterObject object, Optional<JournalEntry> last) {
         return last.flatMap(entry -> ReconciledSpec.of(object)
-                .filter(note -> entry.operation().id().equals(note.operation()))
-                .map(ReconciledSpec::spec));
+                .filter(note -> entry.operation().id().equals(note.operation())));
     }
 
     private static boolean isDone(JournalEntry entry) {
@@ -77,7 +82,7 @@ public final class LastSpec {
     /** Whether the status records the current spec as the last reconciled one. */
     static boolean isRecorded(ClusterObject object) {
         return noted(object, new StatusView(object).journal())
-                .filter(object.object("spec")::equals)
+                .filter(note -> note.spec().equals(object.object("spec")))
                 .isPresent();
     }
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,8 +118,17 @@ public final class TenantResourceClient {
      * @return false if the last reconciled spec is unknown, or if the tenant is missing or being deleted
      */
     public synchronized boolean useLastAcceptedSpec(Finding refusal) {
+        return useSpec(LastSpec::of, refusal);
+    }
+
+    /** Like {@link #useLastAcceptedSpec}, for an earlier spec with which the tenant was ready. */
+    public synchronized boolean useLastReadySpec(Finding failure) {
+        return useSpec(LastSpec::lastReady, failure);
+    }
+
+    private boolean useSpec(Function<ClusterObject, Optional<Map<String, Object>>> earlier, Finding refusal) {
         Optional<ClusterObject> written = read().map(TenantResource::object).filter(object -> !object.isDeleting());
-        substitute = written.flatMap(object -> LastSpec.of(object)
+        substitute = written.flatMap(object -> earlier.apply(object)
                 .map(spec -> LastSpec.withoutNewUpgrade(copies().withNeededVersion(object.with(spec, "spec")), object))
                 .map(spec -> new RefusedSpec(object.generation(), spec, refusal)));
         return substitute.isPresent();

@@ -2,12 +2,16 @@ package io.hcp.core.internal.cluster.status;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.progress.OperationReport;
+import io.hcp.api.progress.OperationState;
+import io.hcp.api.progress.StepState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.ReconciledSpec;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StatusView;
+import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import java.util.Map;
 import java.util.Optional;
@@ -69,12 +73,21 @@ public record OperationBaseline(
     }
 
     /** Adds the spec that was applied last to a status that is about to be written. */
-    public void recordSpec(Map<String, Object> status, ClusterObject before, String operation) {
+    public void recordSpec(Map<String, Object> status, ClusterObject before, OperationReport operation) {
         Optional<Map<String, Object>> spec =
                 executes(before) ? Optional.of(before.object("spec")) : storedSpec.or(() -> LastSpec.of(before));
+        Optional<Map<String, Object>> lastReady = hasBecomeReady(operation) || !new TenantResource(before).isBootstrapped()
+                ? Optional.empty()
+                : LastSpec.lastReady(before).or(() -> LastSpec.of(before)).filter(ready -> !spec.equals(Optional.of(ready)));
         spec.ifPresentOrElse(
-                known -> status.put(ReconciledSpec.FIELD, new ReconciledSpec(operation, known).text()),
+                known -> status.put(ReconciledSpec.FIELD, new ReconciledSpec(operation.id(), known, lastReady).text()),
                 () -> status.remove(ReconciledSpec.FIELD));
+    }
+
+    private static boolean hasBecomeReady(OperationReport operation) {
+        return operation.state() == OperationState.DONE
+                || operation.steps().stream()
+                        .anyMatch(step -> step.id().equals(StepTitles.AWAIT_READY) && step.state() == StepState.DONE);
     }
 
     /** Whether the operation applies the object's spec. */

@@ -58,7 +58,7 @@ public final class StatusText {
         new TenantResource(object).recordAnnotation().ifPresent(annotation -> status.put("record", annotation.text()));
         AssignedFields.text(object).ifPresent(fields -> status.put(AssignedFields.STATUS_FIELD, fields));
         status.put(StatusView.JOURNAL, Documents.toJson(JournalCodec.ENTRY, bounded(entry)));
-        baseline.recordSpec(status, object, operation.id());
+        baseline.recordSpec(status, object, operation);
         status.put(
                 "conditions",
                 new StatusConditions(object, baseline.observed(object), now).of(operation, facts, baseline));

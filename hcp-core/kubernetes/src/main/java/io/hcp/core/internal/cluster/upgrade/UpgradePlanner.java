@@ -9,6 +9,7 @@ import io.hcp.core.internal.cluster.provisioning.VersionChange;
 import io.hcp.core.internal.cluster.provisioning.VersionChange.Position;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
@@ -64,8 +65,7 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
 
     static boolean isRevoking(StoredTenant stored) {
         return RotationText.of(stored.secrets())
-                .filter(state ->
-                        !state.isDone() && !state.isPaused() && state.request().revoke())
+                .filter(RotationState::isRevoking)
                 .isPresent();
     }
 

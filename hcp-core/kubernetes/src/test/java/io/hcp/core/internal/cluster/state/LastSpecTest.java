@@ -26,9 +26,8 @@ class LastSpecTest {
         return Map.of("controlPlane", Map.of("replicas", replicas));
     }
 
-    /** Returns the object as stored by a library version that does not record the last reconciled spec. */
-    private static ClusterObject told(ClusterObject object, String operation, OperationState state) {
-        OperationReport report = new OperationReport(
+    private static OperationReport report(String operation, OperationState state) {
+        return new OperationReport(
                 operation,
                 PlanKind.RECONCILE,
                 "",
@@ -37,6 +36,11 @@ class LastSpecTest {
                 Optional.of(Instant.EPOCH),
                 List.of(),
                 Optional.empty());
+    }
+
+    /** Returns the object as stored by a library version that does not record the last reconciled spec. */
+    private static ClusterObject told(ClusterObject object, String operation, OperationState state) {
+        OperationReport report = report(operation, state);
         return object.with(
                         Documents.toJson(JournalCodec.ENTRY, new JournalEntry(report, new TreeMap<>())),
                         "status",
@@ -50,7 +54,7 @@ class LastSpecTest {
 
     private static ClusterObject noted(ClusterObject object, String operation) {
         Map<String, Object> status = new TreeMap<>(object.object("status"));
-        OperationBaseline.NONE.recordSpec(status, object, operation);
+        OperationBaseline.NONE.recordSpec(status, object, report(operation, OperationState.FAILED));
         return told(object.with(status, "status"), operation, OperationState.FAILED);
     }
 

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hcp.api.Condition;
 import io.hcp.api.model.RotationStage;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotFile;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -77,22 +79,62 @@ class PodsRevocationRequestsTest extends RequestedPods {
         return new String(Base64.getDecoder().decode(token), StandardCharsets.UTF_8).split("\\.", -1)[0];
     }
 
+    private static ClusterObject withSidecar(String image) {
+        return description("acme")
+                .with(List.of(Map.of("name", "logs", "image", image)), "spec", "controlPlane", "additionalContainers");
+    }
+
     @Test
-    void revoke_rolloutHangs_saysWhyItWaits() {
-        begin();
+    void revoke_podsOfANewSpecDoNotStart_usesTheLastSpecThatWasReady() {
+        begin(withSidecar("example.com/good:1"));
         world.breakPods(pod -> pod.object("spec").toString().contains("example.com/bad"));
-        world.applyAsOther(description("acme")
-                .with(
-                        List.of(Map.of("name", "logs", "image", "example.com/bad:1")),
-                        "spec",
-                        "controlPlane",
-                        "additionalContainers"));
+        world.applyAsOther(withSidecar("example.com/bad:1"));
+        pass(Duration.ofSeconds(30));
+        world.applyAsOther(withSidecar("example.com/bad:2"));
+        pass(Duration.ofSeconds(30));
+
+        revoke();
+        rest(Duration.ofMinutes(15));
+
+        assertThat(status(OPERATION, "phase")).as(status(OPERATION, "message")).isEqualTo("Done");
+        ClusterObject tenant = object("TenantControlPlane acme").orElseThrow();
+        assertThat(tenant.object("spec").toString()).contains("example.com/bad:2");
+        assertThat(tenant.conditionMessage(Condition.RECONCILED, "False")).isPresent();
+
+        world.breakPods(pod -> false);
+        rest(Duration.ofMinutes(15));
+        assertThat(phase("acme")).isEqualTo("Ready");
+        assertThat(object("Deployment acme").orElseThrow().object("spec").toString())
+                .contains("example.com/bad:2");
+        assertThat(status("TenantControlPlane acme", "reconciledSpec")).doesNotContain("example.com/good");
+    }
+
+    @Test
+    void revoke_imageOfANewSpecIsMissing_usesTheLastSpecThatWasReady() {
+        begin();
+        world.pods().lackImages(image -> image.startsWith("mirror.example"));
+        world.applyAsOther(
+                description("acme").with("mirror.example", "spec", "controlPlane", "registrySettings", "registry"));
+        pass(Duration.ofSeconds(30));
+
+        revoke();
+        rest(Duration.ofMinutes(15));
+
+        assertThat(status(OPERATION, "phase")).as(status(OPERATION, "message")).isEqualTo("Done");
+    }
+
+    @Test
+    void revoke_noNewPodStarts_saysWhyItWaits() {
+        begin();
+        Set<String> running = Set.copyOf(world.objects().keySet());
+        world.breakPods(pod -> !running.contains(pod.id()));
+        world.applyAsOther(withSidecar("example.com/good:1"));
         pass(Duration.ofSeconds(30));
 
         revoke();
         rest(Duration.ofMinutes(30));
 
-        assertThat(status(OPERATION, "message")).startsWith("stage Requested; the tenant reports Pod");
+        assertThat(status(OPERATION, "message")).startsWith("stage Distributing; the tenant reports ").containsPattern("pod acme-\\S+ is not ready");
     }
 
     @Test
