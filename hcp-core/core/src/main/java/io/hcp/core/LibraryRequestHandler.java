@@ -45,8 +45,7 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
     public Operation restore(String tenant, String file, String identity, Optional<String> digest, Runnable confirm) {
         return snapshots()
                 .restore(hcp, tenant, file, path -> {
-                    confirm.run();
-                    SnapshotFile snapshot = SnapshotFile.of(path, identity);
+                    SnapshotFile snapshot = SnapshotFile.of(path, identity).confirmedBy(confirm);
                     return digest.map(snapshot::withDigest).orElse(snapshot);
                 })
                 .operation()

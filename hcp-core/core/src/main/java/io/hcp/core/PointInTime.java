@@ -45,8 +45,10 @@ final class PointInTime {
     private ControlPlane restore(ControlPlane tenant, Instant moment, Runnable confirm, Path file) throws IOException {
         SnapshotKey key = SnapshotKey.generate();
         TenantSnapshot unused = tenant.snapshot(moment, Files.newOutputStream(file), key.recipient());
-        confirm.run();
         return TemporarySnapshot.restore(
-                hcp, tenant.spec().name(), file, past -> SnapshotFile.of(past, key.identity()));
+                hcp,
+                tenant.spec().name(),
+                file,
+                past -> SnapshotFile.of(past, key.identity()).confirmedBy(confirm));
     }
 }

@@ -91,6 +91,10 @@ public final class SnapshotFile {
         return new SnapshotFile(file, source.at(addresses));
     }
 
+    SnapshotFile confirmedBy(Runnable confirm) {
+        return new SnapshotFile(file, source.confirmedBy(confirm));
+    }
+
     SnapshotSource source() {
         return source;
     }

@@ -20,6 +20,7 @@ import java.util.function.Function;
  * A requested operation on a tenant. The engine plans the operation while it holds the tenant's lease, and plans it
  * again after a write conflict.
  *
+ * @param confirm runs before the first plan under the lease, but not before later plans; throws to abort the operation
  * @param planning computes the plan
  * @param approved the plan that the caller approved, if any; it must still be current when execution starts
  * @param inProgress whether some steps may already have run
@@ -29,6 +30,7 @@ import java.util.function.Function;
 record Request(
         String tenant,
         PlanKind kind,
+        Runnable confirm,
         Function<EngineTenant, PreparedPlan> planning,
         Optional<Plan> approved,
         boolean inProgress,
@@ -40,6 +42,7 @@ record Request(
         return new Request(
                 submitted.name(),
                 PlanKind.APPLY,
+                () -> {},
                 tenant -> tenant.plan(new ChangeRequest.Apply(submitted)),
                 Optional.empty(),
                 false,
@@ -56,6 +59,7 @@ record Request(
         return new Request(
                 name,
                 PlanKind.RECONCILE,
+                () -> {},
                 tenant -> tenant.plan(new ChangeRequest.Reconcile()),
                 Optional.empty(),
                 false,
@@ -67,6 +71,7 @@ record Request(
         return new Request(
                 name,
                 PlanKind.RECONCILE,
+                () -> {},
                 tenant -> tenant.plan(new ChangeRequest.Reconcile()),
                 Optional.empty(),
                 false,
@@ -78,6 +83,7 @@ record Request(
         return new Request(
                 name,
                 PlanKind.DELETE,
+                () -> {},
                 tenant -> tenant.plan(new ChangeRequest.Delete()),
                 Optional.empty(),
                 false,
@@ -87,7 +93,14 @@ record Request(
 
     static Request restore(String name, SnapshotSource snapshot) {
         return new Request(
-                name, PlanKind.RESTORE, tenant -> tenant.planRestore(snapshot), Optional.empty(), false, false, false);
+                name,
+                PlanKind.RESTORE,
+                snapshot.confirm(),
+                tenant -> tenant.planRestore(snapshot),
+                Optional.empty(),
+                false,
+                false,
+                false);
     }
 
     static Request approved(Plan plan) {
@@ -99,7 +112,7 @@ record Request(
                 throw new IllegalArgumentException(
                         "a restore plan cannot be applied, because it does not contain the snapshot: call restore again");
         };
-        return new Request(same.tenant, same.kind, same.planning, Optional.of(plan), false, false, false);
+        return new Request(same.tenant, same.kind, same.confirm, same.planning, Optional.of(plan), false, false, false);
     }
 
     /**
@@ -121,6 +134,7 @@ record Request(
      * to the backend, which can show it in the tenant's status.
      */
     PreparedPlan begin(EngineTenant backend, Lease lease) {
+        confirm.run();
         try {
             return plan(backend);
         } catch (HcpException e) {
@@ -192,11 +206,11 @@ record Request(
      * spec are compared.
      */
     Request begun() {
-        return new Request(tenant, kind, planning, approved, true, unasked, isNew);
+        return new Request(tenant, kind, confirm, planning, approved, true, unasked, isNew);
     }
 
     private Request asNew() {
-        return new Request(tenant, kind, planning, approved, inProgress, unasked, true);
+        return new Request(tenant, kind, confirm, planning, approved, inProgress, unasked, true);
     }
 
     /** Throws if this request creates a tenant and another request has already created it. */

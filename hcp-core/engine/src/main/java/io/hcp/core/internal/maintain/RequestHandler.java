@@ -35,7 +35,7 @@ public interface RequestHandler {
      * @param identity the private key that decrypts the snapshot, in the format of the age encryption tool
      * @param digest the expected digest of the file; empty if the library version that took the snapshot stored no
      *     digests
-     * @param confirm called after the file is fetched and before the tenant is changed; throws to abort the restore
+     * @param confirm called under the tenant's lease, before the tenant is changed; throws to abort the restore
      * @throws HcpException as {@link io.hcp.core.HostedControlPlanes#restore} does
      */
     Operation restore(String tenant, String file, String identity, Optional<String> digest, Runnable confirm);
@@ -43,7 +43,7 @@ public interface RequestHandler {
     /**
      * Starts restoring a tenant to a point in time. Blocks until the data of that time has been read.
      *
-     * @param confirm called after the data is read and before the tenant is changed; throws to abort the restore
+     * @param confirm called under the tenant's lease, before the tenant is changed; throws to abort the restore
      * @throws HcpException as {@link io.hcp.core.HostedControlPlanes#restore} does
      */
     Operation restore(String tenant, Instant moment, Runnable confirm);

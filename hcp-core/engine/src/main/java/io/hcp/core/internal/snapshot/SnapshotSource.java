@@ -18,6 +18,7 @@ import java.util.function.Function;
  *     snapshot's spec is used
  * @param addresses whether a tenant that the Kubernetes backend creates from the snapshot keeps its IP addresses
  * @param rollsBack whether an existing tenant returns to the snapshot's Kubernetes version
+ * @param confirm runs once, under the tenant's lease, before the restore is planned; throws to abort the restore
  */
 public record SnapshotSource(
         String name,
@@ -25,7 +26,8 @@ public record SnapshotSource(
         String identity,
         Optional<DataStoreProfile> dataStore,
         Addresses addresses,
-        boolean rollsBack) {
+        boolean rollsBack,
+        Runnable confirm) {
     /** Determines whether a restored tenant requests its previous IP addresses or gets new ones. */
     public enum Addresses {
         /** The tenant requests the addresses that it had when the snapshot was taken. */
@@ -42,23 +44,27 @@ public record SnapshotSource(
      * Creates a source that restores a tenant with the datastore and the IP addresses that are named in the snapshot.
      */
     public SnapshotSource(String name, Content content, String identity) {
-        this(name, content, identity, Optional.empty(), Addresses.KEPT, false);
+        this(name, content, identity, Optional.empty(), Addresses.KEPT, false, () -> {});
     }
 
     public SnapshotSource withContent(Content changed) {
-        return new SnapshotSource(name, changed, identity, dataStore, addresses, rollsBack);
+        return new SnapshotSource(name, changed, identity, dataStore, addresses, rollsBack, confirm);
     }
 
     public SnapshotSource into(DataStoreProfile changed) {
-        return new SnapshotSource(name, content, identity, Optional.of(changed), addresses, rollsBack);
+        return new SnapshotSource(name, content, identity, Optional.of(changed), addresses, rollsBack, confirm);
     }
 
     public SnapshotSource at(Addresses changed) {
-        return new SnapshotSource(name, content, identity, dataStore, changed, rollsBack);
+        return new SnapshotSource(name, content, identity, dataStore, changed, rollsBack, confirm);
     }
 
     public SnapshotSource rollingBack() {
-        return new SnapshotSource(name, content, identity, dataStore, addresses, true);
+        return new SnapshotSource(name, content, identity, dataStore, addresses, true, confirm);
+    }
+
+    public SnapshotSource confirmedBy(Runnable changed) {
+        return new SnapshotSource(name, content, identity, dataStore, addresses, rollsBack, changed);
     }
 
     /** Supplies the encrypted bytes of a snapshot. */

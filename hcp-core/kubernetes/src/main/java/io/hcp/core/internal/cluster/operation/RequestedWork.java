@@ -206,7 +206,7 @@ record RequestedWork(
         target().recordCompletion(request, end);
     }
 
-    /** Throws if the request or its tenant was deleted while the data for the restore was fetched. */
+    /** Throws if the request or its tenant was deleted before the restore acquired the tenant's lease. */
     private void confirm(Request request, Optional<String> uid) {
         if (!note(request, Request::running)) {
             throw new HcpException(
