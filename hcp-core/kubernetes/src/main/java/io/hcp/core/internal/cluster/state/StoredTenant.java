@@ -101,12 +101,12 @@ public record StoredTenant(
         return resource.map(tenant -> tenant.recordToDelete(secrets.clusterAuthority()));
     }
     /**
-     * Returns whether the custom resource has its state annotation and its finalizer, and the CA's Secret is not marked
-     * as belonging to a deleted tenant.
+     * Returns whether the custom resource has its state annotation and its finalizer, and neither the CA's Secret nor a
+     * {@link RetentionMarker} says that the tenant was deleted.
      */
     public boolean isWhole() {
         return resource.filter(TenantResource::isWhole).isPresent()
-                && retainedAnnotation().isEmpty();
+                && RetentionMarker.tenantId(secrets).isEmpty();
     }
     /**
      * Returns whether etcd has more members than this spec asks for. A newer spec may have added the extra members, and
