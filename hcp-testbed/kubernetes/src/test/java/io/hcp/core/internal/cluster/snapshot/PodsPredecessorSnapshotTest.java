@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.Rotation;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -44,18 +45,52 @@ class PodsPredecessorSnapshotTest extends RemediedPods {
         assertIsWhole();
     }
 
-    @Test
-    void restore_onlyRotatedKeysAreLeft_needsASnapshotOfThisTenant() {
+    @ParameterizedTest
+    @CsvSource({"SERVICE_ACCOUNT_KEY, 1", "CLUSTER_AUTHORITY, 1", "CLUSTER_AUTHORITY, 2", "FRONT_PROXY_AUTHORITY, 1"})
+    void restore_onlyRotatedKeysAreLeft_needsASnapshotOfThisTenant(RotatedKey key, int rotations) {
         SnapshotFile earlier = replaceTenant(false);
         restore("acme", earlier);
-        rotate();
+        for (int i = 0; i < rotations; i++) {
+            rotate(Rotation.revoking(key));
+        }
         SnapshotFile own = snapshotTo("own.age");
-        List.of("Secret acme-ca", "Secret acme-proxy", "Secret acme-sa").forEach(world::destroy);
+        loseOriginalKeys();
 
         assertThat(refused(ErrorKind.BLOCKED, () -> restore("acme", earlier))).contains("since the tenant was created");
 
         restore("acme", own);
         assertIsWhole();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SERVICE_ACCOUNT_KEY, 1", "CLUSTER_AUTHORITY, 1", "CLUSTER_AUTHORITY, 7"})
+    void restore_onlyRotatedKeysAreLeft_acceptsOwnSnapshotFromBeforeTheRotations(RotatedKey key, int rotations) {
+        create(ACME);
+        SnapshotFile own = snapshot();
+        for (int i = 0; i < rotations; i++) {
+            rotate(Rotation.revoking(key));
+        }
+        loseOriginalKeys();
+
+        restore("acme", own);
+
+        assertIsWhole();
+    }
+
+    @Test
+    void restore_originalCaHasSignedNoneOfTheRotatedKeys_comparesTheRotatedKeys() {
+        SnapshotFile earlier = replaceTenant(true);
+        restore("acme", earlier);
+        for (int i = 0; i < 6; i++) {
+            rotate(Rotation.revoking(RotatedKey.CLUSTER_AUTHORITY));
+        }
+        loseOriginalKeys();
+
+        assertThat(refused(ErrorKind.BLOCKED, () -> restore("acme", earlier))).contains("since the tenant was created");
+    }
+
+    private void loseOriginalKeys() {
+        List.of("Secret acme-ca", "Secret acme-proxy", "Secret acme-sa").forEach(world::destroy);
     }
 
     private SnapshotFile replaceTenant(boolean rotatesFirst) {
@@ -70,6 +105,10 @@ class PodsPredecessorSnapshotTest extends RemediedPods {
     }
 
     private void rotate() {
-        with(hcp -> hcp.rotations().start("acme", Rotation.revoking()).await(LIMIT));
+        rotate(Rotation.revoking());
+    }
+
+    private void rotate(Rotation rotation) {
+        with(hcp -> hcp.rotations().start("acme", rotation).await(LIMIT));
     }
 }
