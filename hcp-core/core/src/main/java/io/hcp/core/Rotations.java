@@ -2,6 +2,7 @@ package io.hcp.core;
 
 import io.hcp.api.Operation;
 import io.hcp.api.RotationStatus;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.plan.Plan;
@@ -9,6 +10,7 @@ import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.gateway.TenantRotation.Action;
 import io.hcp.core.internal.spec.SpecValidator;
+import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -98,6 +100,18 @@ public final class Rotations {
      */
     public Optional<RotationStatus> status(String tenant) {
         return of(tenant).status();
+    }
+
+    /** Returns when a rotation last changed the tenant's keys. Always empty on a backend without rotations. */
+    Optional<Instant> keysChangedAt(String tenant) {
+        try {
+            return of(tenant).keysChangedAt();
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.UNSUPPORTED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     private Operation control(String tenant, Action action) {

@@ -192,7 +192,9 @@ public final class SnapshotBucket extends SnapshotPlace {
      * @return the schedule; close it to stop
      */
     public SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep) {
-        return new SnapshotSchedule(this, new DeletionWatch(hcp, this), recipient, interval, keep).begin();
+        Supplier<List<SnapshotSchedule.Subject>> tenants =
+                SnapshotSchedule.tenants(this, new DeletionWatch(hcp, this), hcp.rotations()::keysChangedAt, recipient);
+        return new SnapshotSchedule(tenants, this, recipient, interval, keep).begin();
     }
 
     /**
@@ -207,7 +209,10 @@ public final class SnapshotBucket extends SnapshotPlace {
         Supplier<List<SnapshotSchedule.Subject>> stores = () -> hcp.dataStores().stream()
                 .filter(store -> store.spec().etcd().isPresent())
                 .map(store -> new SnapshotSchedule.Subject(
-                        SnapshotName.ofDataStore(store.spec().name()), Optional.empty(), () -> take(store, recipient)))
+                        SnapshotName.ofDataStore(store.spec().name()),
+                        Optional.empty(),
+                        () -> take(store, recipient),
+                        Optional::empty))
                 .toList();
         return new SnapshotSchedule(stores, this, recipient, interval, keep).begin();
     }

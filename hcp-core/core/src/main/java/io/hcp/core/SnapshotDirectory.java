@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -123,14 +124,17 @@ public final class SnapshotDirectory extends SnapshotPlace {
      *
      * @param hcp must stay open until the schedule is closed
      * @param recipient the age public key to encrypt for; see {@link SnapshotKey}
-     * @param interval the time between two snapshots of a tenant; at least one minute
+     * @param interval the time between two snapshots of a tenant; at least one minute. A snapshot is also due when a
+     *     rotation's new keys start signing, and when the old keys are withdrawn
      * @param keep how many snapshots to keep per tenant. Snapshots of deleted tenants are kept, even if a new tenant
      *     reuses the name
      * @return the schedule; close it to stop
      * @throws InvalidSpecException if an argument is invalid
      */
     public SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep) {
-        return new SnapshotSchedule(this, hcp::list, recipient, interval, keep).begin();
+        Supplier<List<SnapshotSchedule.Subject>> tenants =
+                SnapshotSchedule.tenants(this, hcp::list, hcp.rotations()::keysChangedAt, recipient);
+        return new SnapshotSchedule(tenants, this, recipient, interval, keep).begin();
     }
 
     /**

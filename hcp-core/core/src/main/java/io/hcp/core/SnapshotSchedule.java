@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -61,22 +62,24 @@ public final class SnapshotSchedule implements AutoCloseable {
      * A tenant or datastore that this schedule backs up.
      *
      * @param take takes a snapshot, and returns the snapshot's name
+     * @param keysChanged reads when a rotation last changed the keys
      */
-    record Subject(String name, Optional<String> tenantId, Supplier<String> take) {}
+    record Subject(
+            String name, Optional<String> tenantId, Supplier<String> take, Supplier<Optional<Instant>> keysChanged) {}
 
-    SnapshotSchedule(
-            SnapshotPlace place, Supplier<List<ControlPlane>> tenants, String recipient, Duration interval, int keep) {
-        this(
-                () -> tenants.get().stream()
-                        .map(tenant -> new Subject(
-                                tenant.spec().name(),
-                                tenant.spec().tenantId(),
-                                () -> place.write(tenant, recipient).file()))
-                        .toList(),
-                place,
-                recipient,
-                interval,
-                keep);
+    /** Returns the subjects of a schedule for tenants. */
+    static Supplier<List<Subject>> tenants(
+            SnapshotPlace place,
+            Supplier<List<ControlPlane>> tenants,
+            Function<String, Optional<Instant>> keysChanged,
+            String recipient) {
+        return () -> tenants.get().stream()
+                .map(tenant -> new Subject(
+                        tenant.spec().name(),
+                        tenant.spec().tenantId(),
+                        () -> place.write(tenant, recipient).file(),
+                        () -> keysChanged.apply(tenant.spec().name())))
+                .toList();
     }
 
     SnapshotSchedule(
@@ -145,7 +148,7 @@ public final class SnapshotSchedule implements AutoCloseable {
             Optional<Instant> newest = place.newest(
                     subject.name(), subject.tenantId(), Optional.ofNullable(origins.get(subject.name())), now);
             newest.ifPresent(taken -> since.put(subject.name(), taken));
-            if (newest.filter(taken -> taken.plus(interval).isAfter(now)).isEmpty()) {
+            if (newest.filter(taken -> isCurrent(subject, taken, now)).isEmpty()) {
                 makeRoom(subject);
                 String taken = subject.take().get();
                 since.put(subject.name(), now);
@@ -158,6 +161,18 @@ public final class SnapshotSchedule implements AutoCloseable {
         } catch (HcpException e) {
             LOG.warn("the snapshots of {} are not up to date: {}", subject.name(), e.getMessage());
         }
+    }
+
+    /**
+     * Returns whether a snapshot is younger than the interval and than the last change of keys, which a recovery from
+     * it would undo. A change that is dated in the future is ignored, or every poll would take a snapshot.
+     */
+    private boolean isCurrent(Subject subject, Instant taken, Instant now) {
+        return taken.plus(interval).isAfter(now)
+                && subject.keysChanged()
+                        .get()
+                        .filter(changed -> !changed.isBefore(taken) && !changed.isAfter(now))
+                        .isEmpty();
     }
 
     /**

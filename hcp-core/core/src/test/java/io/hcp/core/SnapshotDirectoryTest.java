@@ -127,12 +127,8 @@ class SnapshotDirectoryTest {
     @Test
     void schedule_polledAllDay_takesWhatIsDueAndKeepsTheNewest() throws IOException {
         AtomicInteger minute = new AtomicInteger();
-        SnapshotSchedule hourly = new SnapshotSchedule(
-                snapshots(),
-                () -> List.of(tenant("broken", 0, true), tenant("acme", minute.get(), false)),
-                SnapshotKey.generate().recipient(),
-                Duration.ofHours(1),
-                2);
+        SnapshotSchedule hourly =
+                hourlyForAll(() -> List.of(tenant("broken", 0, true), tenant("acme", minute.get(), false)));
         for (; minute.get() <= 180; minute.addAndGet(20)) {
             hourly.takeIfDue(NOON.plus(Duration.ofMinutes(minute.get())));
         }
@@ -181,13 +177,22 @@ class SnapshotDirectoryTest {
     }
 
     private SnapshotSchedule hourly(Supplier<ControlPlane> tenant) {
+        return hourlyForAll(() -> List.of(tenant.get()));
+    }
+
+    private SnapshotSchedule hourlyForAll(Supplier<List<ControlPlane>> tenants) {
+        String recipient = SnapshotKey.generate().recipient();
         return new SnapshotSchedule(
-                snapshots(), () -> List.of(tenant.get()), SnapshotKey.generate().recipient(), Duration.ofHours(1), 2);
+                SnapshotSchedule.tenants(snapshots(), tenants, name -> Optional.empty(), recipient),
+                snapshots(),
+                recipient,
+                Duration.ofHours(1),
+                2);
     }
 
     @Test
     void schedule_badInput_isRejectedAtOnce() {
-        assertThatThrownBy(() -> new SnapshotSchedule(snapshots(), List::of, "age1", Duration.ofSeconds(5), 0))
+        assertThatThrownBy(() -> new SnapshotSchedule(List::of, snapshots(), "age1", Duration.ofSeconds(5), 0))
                 .hasMessageContaining("recipient is \"age1\"")
                 .hasMessageContaining("use at least PT1M")
                 .hasMessageContaining("keep at least 1");
@@ -215,12 +220,7 @@ class SnapshotDirectoryTest {
     void overdue_snapshotsFail_namesTheTenantAfterOneAndAHalfIntervals() {
         AtomicBoolean fails = new AtomicBoolean();
         AtomicInteger minute = new AtomicInteger();
-        SnapshotSchedule hourly = new SnapshotSchedule(
-                snapshots(),
-                () -> List.of(tenant("acme", minute.get(), fails.get())),
-                SnapshotKey.generate().recipient(),
-                Duration.ofHours(1),
-                2);
+        SnapshotSchedule hourly = hourlyForAll(() -> List.of(tenant("acme", minute.get(), fails.get())));
         hourly.takeIfDue(NOON);
         fails.set(true);
         hourly.takeIfDue(NOON.plus(Duration.ofMinutes(minute.addAndGet(61))));

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.RotationStatus;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.plan.Plan;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Stores requests to rotate one tenant's CAs and keys. The next reconcile executes them. Thread-safe. */
@@ -75,4 +76,7 @@ public interface TenantRotation {
      * minutes out of date, because computing it takes list requests.
      */
     Optional<RotationStatus> recentStatus();
+
+    /** Returns when new keys last began to sign or old keys were last withdrawn; empty if neither has happened. */
+    Optional<Instant> keysChangedAt();
 }

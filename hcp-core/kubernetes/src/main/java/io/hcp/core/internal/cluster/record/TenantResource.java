@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.record;
 
+import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
@@ -17,6 +18,7 @@ import io.hcp.core.internal.spec.form.TenantSchema;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -123,6 +125,16 @@ public record TenantResource(ClusterObject object) {
         } catch (InvalidSpecException | IllegalArgumentException e) {
             return Optional.empty();
         }
+    }
+
+    /** Returns when new keys began to sign or the old ones were withdrawn. Earlier snapshots would undo that change. */
+    public Optional<Instant> keysChangedAt() {
+        Stream<Instant> withdrawn = object.parts("status", "conditions").stream()
+                .filter(condition -> condition.text("type").equals(Optional.of(Condition.KEYS_ROTATED))
+                        && condition.text("status").equals(Optional.of("True")))
+                .flatMap(condition -> condition.instant("lastTransitionTime").stream());
+        return Stream.concat(withdrawn, object.instant(METADATA, ANNOTATIONS, KEYS_CHANGED_AT).stream())
+                .max(Comparator.naturalOrder());
     }
 
     /**

@@ -157,6 +157,11 @@ public record ClusterRotation(
                 .orElseGet(() -> listUsers(state)));
     }
 
+    @Override
+    public Optional<Instant> keysChangedAt() {
+        return reader.resource().read().flatMap(TenantResource::keysChangedAt);
+    }
+
     private Optional<RotationStatus> status(Function<RotationState, List<String>> listing) {
         reader.resource().require();
         return store.read()

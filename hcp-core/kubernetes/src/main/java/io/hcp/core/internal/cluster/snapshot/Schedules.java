@@ -40,21 +40,10 @@ public final class Schedules {
             boolean ready, Optional<String> id, Optional<Instant> created, Optional<Instant> keysChanged) {
         static Tenant of(ClusterObject object) {
             return new Tenant(
-                    serves(object), AssignedFields.tenantId(object), Schedules.created(object), keysChanged(object));
-        }
-
-        /**
-         * Returns when new keys began to sign or the old ones were withdrawn. Earlier snapshots would undo that change.
-         */
-        private static Optional<Instant> keysChanged(ClusterObject object) {
-            Stream<Instant> withdrawn = object.parts("status", "conditions").stream()
-                    .filter(condition -> condition.text("type").equals(Optional.of(Condition.KEYS_ROTATED))
-                            && condition.text("status").equals(Optional.of("True")))
-                    .flatMap(condition -> condition.instant("lastTransitionTime").stream());
-            return Stream.concat(
-                            withdrawn,
-                            object.instant("metadata", "annotations", TenantResource.KEYS_CHANGED_AT).stream())
-                    .max(Comparator.naturalOrder());
+                    serves(object),
+                    AssignedFields.tenantId(object),
+                    Schedules.created(object),
+                    new TenantResource(object).keysChangedAt());
         }
 
         /**
