@@ -19,7 +19,6 @@ import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
-import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
 import io.hcp.core.internal.cluster.usage.ClusterUsage;
@@ -55,7 +54,7 @@ final class ClusterTenant implements EngineTenant {
     /** The custom resource as it was when the reconcile was planned. */
     private volatile Optional<TenantResource> reconciled = Optional.empty();
 
-    private record Prepared(ClusterPlan planned, ClusterTenant tenant) implements PreparedPlan {
+    private record Prepared(ClusterPlan planned, TenantFeatures features) implements PreparedPlan {
         @Override
         public Plan plan() {
             return planned.plan();
@@ -63,7 +62,6 @@ final class ClusterTenant implements EngineTenant {
 
         @Override
         public String run(PlanStep step, TenantLease lease) {
-            TenantFeatures features = tenant.features;
             String evidence =
                     planned.steps().step(step.id()).run(features.contexts.create((Lease) lease, planned.steps()));
             if (plan().kind() != PlanKind.DELETE) {
@@ -74,11 +72,10 @@ final class ClusterTenant implements EngineTenant {
 
         @Override
         public Optional<PreparedPlan> recover(HcpException failure, TenantLease lease) {
-            return tenant.features
-                    .planning
+            return features.planning
                     .toRollBack(plan())
-                    .map(tenant::prepare)
-                    .or(() -> tenant.revokeWithLastReadySpec(plan(), failure));
+                    .or(() -> features.fallback.afterFailure(plan(), failure))
+                    .map(next -> new Prepared(next, features));
         }
     }
 
@@ -112,36 +109,11 @@ final class ClusterTenant implements EngineTenant {
 
     @Override
     public Optional<PreparedPlan> planWithLastSpec(HcpException refusal) {
-        return base.resource.useLastAcceptedSpec(Finding.of(refusal)) ? planWithEarlierSpec() : Optional.empty();
-    }
-
-    /** New keys need new pods, so a spec whose pods do not start is set aside until a revocation is done. */
-    private Optional<PreparedPlan> revokeWithLastReadySpec(Plan failed, HcpException failure) {
-        if (!features.planning.delaysRevocation(failed, failure)
-                || !base.resource.useLastReadySpec(Finding.of(failure))) {
-            return Optional.empty();
-        }
-        Optional<PreparedPlan> planned = planWithEarlierSpec();
-        planned.ifPresent(work -> base.journal.executing(work.plan().wanted()));
-        return planned;
-    }
-
-    private Optional<PreparedPlan> planWithEarlierSpec() {
-        Optional<ClusterPlan> planned = Optional.empty();
-        try {
-            planned = features.planning.toLastAccepted();
-            // Request another reconcile, because this plan may remove the reason why the newer spec was rejected.
-            planned.ifPresent(any -> base.changes.add());
-            return planned.map(this::prepare);
-        } finally {
-            if (planned.isEmpty()) {
-                base.resource.useWrittenSpec();
-            }
-        }
+        return features.fallback.afterRefusal(refusal).map(this::prepare);
     }
 
     private PreparedPlan prepare(ClusterPlan planned) {
-        return new Prepared(planned, this);
+        return new Prepared(planned, features);
     }
 
     @Override

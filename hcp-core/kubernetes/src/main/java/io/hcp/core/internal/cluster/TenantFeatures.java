@@ -96,6 +96,7 @@ final class TenantFeatures implements ManagedTenant {
     final CertificateRenewal renewal;
     final TenantProbe probe;
     final TenantPlanning planning;
+    final FallbackPlanning fallback;
     final RestorePlanner restore;
     final Snapshots snapshots;
     final ClusterAdoption adoption;
@@ -199,6 +200,7 @@ final class TenantFeatures implements ManagedTenant {
         UpgradeObserver upgrades = upgrades(b, rollouts);
         planning =
                 new TenantPlanning(b.resource, b.reader, resolver, provisioner, rotations, upgrades, deletion, adopter);
+        fallback = new FallbackPlanning(planning, b.resource, b.reader, upgrades.operations(), b.changes, b.journal);
         rotation = new ClusterRotation(
                 b.cluster,
                 b.time,

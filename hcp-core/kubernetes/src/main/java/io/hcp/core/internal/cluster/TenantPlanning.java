@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster;
 
-import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
@@ -17,11 +15,8 @@ import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rotation.RotationPlanner;
 import io.hcp.core.internal.cluster.rotation.RotationState;
-import io.hcp.core.internal.cluster.rotation.RotationText;
-import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
@@ -32,7 +27,7 @@ import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.rules.ClusterRules;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Reads a tenant's objects, and delegates each request (apply, reconcile or delete) to the responsible planner. */
 record TenantPlanning(
@@ -44,9 +39,6 @@ record TenantPlanning(
         UpgradeObserver upgrade,
         DeletionPlanner deletion,
         Adopter adopter) {
-    private static final Set<ErrorKind> ROLLOUT_FAILURES =
-            Set.of(ErrorKind.TIMEOUT, ErrorKind.COMPONENT_FAILED, ErrorKind.COMPONENT_UNAVAILABLE);
-
     ClusterPlan toApply(TenantControlPlane submitted) {
         List<Problem> problems = SpecValidator.problems(submitted, ClusterRules.ALL);
         StoredTenant stored = reader.read();
@@ -96,12 +88,13 @@ record TenantPlanning(
                 .plan();
     }
     /**
-     * Plans a reconcile with the last accepted spec, after the current spec was rejected. At this point
-     * {@link TenantResourceClient} returns the last accepted spec in place of the rejected spec.
+     * Plans a reconcile with the spec that {@link FallbackPlanning} has chosen. At this point
+     * {@link TenantResourceClient} returns that spec in place of the stored one.
      *
+     * @param adjust changes the pending rotation and upgrade
      * @return empty if the plan would be blocked, or would contain only steps that wait
      */
-    Optional<ClusterPlan> toLastAccepted() {
+    Optional<ClusterPlan> toFallbackSpec(UnaryOperator<RequestedChanges> adjust) {
         StoredTenant stored = reader.read();
         return stored.resource()
                 .filter(tenant -> isSafeFallback(tenant, stored))
@@ -109,7 +102,7 @@ record TenantPlanning(
                         .allMatch(open -> open.stage() == AdoptionStage.ADOPTED
                                 && open.lacksKeys().isEmpty()))
                 .map(tenant -> provisioner.planAccepted(
-                        tenant.spec(), stored, requested(PlanKind.RECONCILE, tenant.spec(), stored)))
+                        tenant.spec(), stored, adjust.apply(requested(PlanKind.RECONCILE, tenant.spec(), stored))))
                 .filter(planned -> planned.plan().obstacles().isEmpty())
                 .filter(planned -> planned.plan().steps().stream()
                         .anyMatch(step -> !step.id().equals(StepIds.AWAIT_ROLLOUT)
@@ -142,23 +135,6 @@ record TenantPlanning(
     /** Returns the plan that rolls an upgrade back, if one of its replicas has failed during this plan. */
     Optional<ClusterPlan> toRollBack(Plan failed) {
         return upgrade.planner().needsRollback(failed) ? Optional.of(toReconcile(reader.read())) : Optional.empty();
-    }
-
-    /**
-     * Returns whether a revocation waits because this plan could not roll out a new spec. An upgrade does not count,
-     * because it has its own rollback.
-     */
-    boolean delaysRevocation(Plan failed, HcpException failure) {
-        return failed.kind() == PlanKind.RECONCILE
-                && ROLLOUT_FAILURES.contains(failure.kind())
-                && resource.known()
-                        .map(TenantResource::object)
-                        .filter(tenant -> LastSpec.lastReady(tenant).isPresent()
-                                && UpgradeState.inProgress(tenant).isEmpty())
-                        .isPresent()
-                && RotationText.of(reader.cache().readSecrets())
-                        .filter(RotationState::isRevoking)
-                        .isPresent();
     }
 
     ClusterPlan toDelete() {

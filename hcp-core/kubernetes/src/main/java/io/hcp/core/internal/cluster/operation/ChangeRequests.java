@@ -197,7 +197,7 @@ public record ChangeRequests(
         if (opening.isAfter(now) && findSnapshot(request).isEmpty()) {
             return Optional.of("the maintenance window opens at " + opening);
         }
-        // Starting replaces the state from which the previous request reads its outcome. That request would start again.
+        // The previous request must read its outcome before the state is replaced, or it would start again.
         Optional<Request> previous =
                 progress.flatMap(TenantUpgrade.Progress::request).flatMap(this::findOpen);
         if (previous.isPresent()) {

@@ -13,36 +13,37 @@ import java.util.Optional;
  *
  * @param operation the id of the latest operation at the time when this spec was stored. If the status shows a
  *     different operation, an older library version that does not update this field may have applied a later spec
- * @param lastReady the spec with which the tenant was last ready; present only until it is ready with {@code spec}
+ * @param readyControlPlane the {@code spec.controlPlane} with which the tenant was last ready; present only until it
+ *     is ready with the one in {@code spec}
  */
-public record ReconciledSpec(String operation, Map<String, Object> spec, Optional<Map<String, Object>> lastReady) {
+public record ReconciledSpec(String operation, Map<String, Object> spec, Optional<Map<String, Object>> readyControlPlane) {
     /** The name of the status field that stores the reconciled spec as JSON. */
     public static final String FIELD = "reconciledSpec";
 
     private static final String OPERATION = "operation";
     private static final String SPEC = "spec";
-    private static final String LAST_READY = "lastReady";
+    private static final String READY_CONTROL_PLANE = "readyControlPlane";
 
     /** Reads the reconciled spec from a custom resource's status; empty if it is missing or invalid. */
     public static Optional<ReconciledSpec> of(ClusterObject object) {
         Map<String, Object> note =
                 object.text("status", FIELD).map(Models::read).orElse(Map.of());
         return note.get(OPERATION) instanceof String operation
-                ? specIn(note, SPEC).map(spec -> new ReconciledSpec(operation, spec, specIn(note, LAST_READY)))
+                ? objectIn(note, SPEC).map(spec -> new ReconciledSpec(operation, spec, objectIn(note, READY_CONTROL_PLANE)))
                 : Optional.empty();
     }
 
     @SuppressWarnings("unchecked")
-    private static Optional<Map<String, Object>> specIn(Map<String, Object> note, String key) {
+    private static Optional<Map<String, Object>> objectIn(Map<String, Object> note, String key) {
         return note.get(key) instanceof Map<?, ?> spec ? Optional.of((Map<String, Object>) spec) : Optional.empty();
     }
 
-    /** Returns the operation id and the specs as JSON. */
+    /** Returns the JSON for the status field. */
     public String text() {
         Map<String, Object> note = new LinkedHashMap<>();
         note.put(OPERATION, operation);
         note.put(SPEC, spec);
-        lastReady.ifPresent(ready -> note.put(LAST_READY, ready));
+        readyControlPlane.ifPresent(ready -> note.put(READY_CONTROL_PLANE, ready));
         return JsonText.write(note);
     }
 }

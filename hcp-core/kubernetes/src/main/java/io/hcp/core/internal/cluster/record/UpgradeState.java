@@ -63,8 +63,8 @@ public record UpgradeState(
     }
 
     /**
-     * Reads the state from a custom resource, adjusted to the version in its spec. Another version in the spec ends an
-     * upgrade that is between two versions, and becomes the target of any other.
+     * Reads the state from a custom resource, adjusted to the version in its spec. If no replica of the next version
+     * has started, another version in the spec ends the upgrade. Otherwise that version becomes the new target.
      */
     public static Optional<UpgradeState> of(ClusterObject tenant) {
         return stored(tenant)

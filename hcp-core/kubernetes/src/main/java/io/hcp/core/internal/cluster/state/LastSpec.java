@@ -56,9 +56,15 @@ public final class LastSpec {
                 .filter(address -> !NodeProxy.isOfNodes(address));
     }
 
-    /** Returns the spec with which the tenant was last ready. Empty if that is the last reconciled spec, or unknown. */
-    public static Optional<Map<String, Object>> lastReady(ClusterObject object) {
-        return noted(object, new StatusView(object).journal()).flatMap(ReconciledSpec::lastReady);
+    /**
+     * Returns the last reconciled spec with the {@code spec.controlPlane} with which the tenant was last ready. Empty
+     * if that spec has it already, or if it is unknown.
+     */
+    public static Optional<Map<String, Object>> withLastReadyControlPlane(ClusterObject object) {
+        return noted(object, new StatusView(object).journal())
+                .flatMap(note -> note.readyControlPlane().map(ready -> object.with(note.spec(), "spec")
+                        .with(ready, "spec", "controlPlane")
+                        .object("spec")));
     }
 
     private static Optional<ReconciledSpec> noted(ClusterObject object, Optional<JournalEntry> last) {

@@ -111,24 +111,17 @@ public final class TenantResourceClient {
     }
 
     /**
-     * Makes reads return the last reconciled spec in place of the stored one, until {@link #useWrittenSpec} is called
-     * or the spec is edited. Writes leave the stored spec unchanged.
+     * Makes reads return another spec in place of the stored one, until {@link #useWrittenSpec} is called or the spec
+     * is edited. That spec starts no upgrade. Writes leave the stored spec unchanged.
      *
+     * @param fallback finds the other spec for the custom resource
      * @param refusal why the stored spec cannot be applied
-     * @return false if the last reconciled spec is unknown, or if the tenant is missing or being deleted
+     * @return false if there is no other spec, or if the tenant is missing or being deleted
      */
-    public synchronized boolean useLastAcceptedSpec(Finding refusal) {
-        return useSpec(LastSpec::of, refusal);
-    }
-
-    /** Like {@link #useLastAcceptedSpec}, for an earlier spec with which the tenant was ready. */
-    public synchronized boolean useLastReadySpec(Finding failure) {
-        return useSpec(LastSpec::lastReady, failure);
-    }
-
-    private boolean useSpec(Function<ClusterObject, Optional<Map<String, Object>>> earlier, Finding refusal) {
+    public synchronized boolean useFallbackSpec(
+            Function<ClusterObject, Optional<Map<String, Object>>> fallback, Finding refusal) {
         Optional<ClusterObject> written = read().map(TenantResource::object).filter(object -> !object.isDeleting());
-        substitute = written.flatMap(object -> earlier.apply(object)
+        substitute = written.flatMap(object -> fallback.apply(object)
                 .map(spec -> LastSpec.withoutNewUpgrade(copies().withNeededVersion(object.with(spec, "spec")), object))
                 .map(spec -> new RefusedSpec(object.generation(), spec, refusal)));
         return substitute.isPresent();
@@ -140,7 +133,7 @@ public final class TenantResourceClient {
     }
 
     /**
-     * Returns why the spec in the custom resource was rejected. Empty unless {@link #useLastAcceptedSpec} is in effect.
+     * Returns why the spec in the custom resource was rejected. Empty unless {@link #useFallbackSpec} is in effect.
      */
     public Optional<Finding> refusal() {
         return substitute.filter(other -> seen.filter(other::isFor).isPresent()).map(RefusedSpec::refusal);
@@ -199,7 +192,7 @@ public final class TenantResourceClient {
     }
 
     /**
-     * Converts a changed object into the form in which it is stored. While {@link #useLastAcceptedSpec} is in effect,
+     * Converts a changed object into the form in which it is stored. While {@link #useFallbackSpec} is in effect,
      * the stored spec is left as it is, and spec changes such as a new address are kept only in memory.
      */
     private ClusterObject asWritten(ClusterObject changed, ClusterObject stored) {
@@ -212,7 +205,7 @@ public final class TenantResourceClient {
         return changed.with(stored.object("spec"), "spec");
     }
 
-    /** Reads the custom resource with the spec as stored, even while {@link #useLastAcceptedSpec} is in effect. */
+    /** Reads the custom resource with the spec as stored, even while {@link #useFallbackSpec} is in effect. */
     public synchronized Optional<TenantResource> readWritten() {
         read();
         return seen.map(TenantResource::new);

@@ -6,6 +6,7 @@ import io.hcp.api.progress.OperationReport;
 import io.hcp.api.progress.OperationState;
 import io.hcp.api.progress.StepState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.ReconciledSpec;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.Finding;
@@ -15,6 +16,7 @@ import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * The state of a tenant when an operation began, and the spec that the operation applies. Both are kept because a user
@@ -76,12 +78,24 @@ public record OperationBaseline(
     public void recordSpec(Map<String, Object> status, ClusterObject before, OperationReport operation) {
         Optional<Map<String, Object>> spec =
                 executes(before) ? Optional.of(before.object("spec")) : storedSpec.or(() -> LastSpec.of(before));
-        Optional<Map<String, Object>> lastReady = hasBecomeReady(operation) || !new TenantResource(before).isBootstrapped()
-                ? Optional.empty()
-                : LastSpec.lastReady(before).or(() -> LastSpec.of(before)).filter(ready -> !spec.equals(Optional.of(ready)));
-        spec.ifPresentOrElse(
-                known -> status.put(ReconciledSpec.FIELD, new ReconciledSpec(operation.id(), known, lastReady).text()),
-                () -> status.remove(ReconciledSpec.FIELD));
+        spec.map(known -> new ReconciledSpec(operation.id(), known, readyControlPlane(before, known, operation)))
+                .ifPresentOrElse(
+                        note -> status.put(ReconciledSpec.FIELD, note.text()),
+                        () -> status.remove(ReconciledSpec.FIELD));
+    }
+
+    /** Returns the {@code spec.controlPlane} with which the tenant was last ready, unless {@code spec} has it. */
+    private static Optional<Map<String, Object>> readyControlPlane(
+            ClusterObject before, Map<String, Object> spec, OperationReport operation) {
+        if (hasBecomeReady(operation) || !new TenantResource(before).isBootstrapped()) {
+            return Optional.empty();
+        }
+        UnaryOperator<Map<String, Object>> controlPlane =
+                tree -> new ClusterObject(Kind.TENANT, tree).object("controlPlane");
+        return LastSpec.withLastReadyControlPlane(before)
+                .or(() -> LastSpec.of(before))
+                .map(controlPlane)
+                .filter(ready -> !ready.equals(controlPlane.apply(spec)));
     }
 
     private static boolean hasBecomeReady(OperationReport operation) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 /** One commit may bring both a version and a TenantOperation for it, whose checks and snapshot must come first. */
 public record UpgradeOperations(ClusterObjects objects) {
     /** Returns a blocker if a TenantOperation asks for the version of this spec, and is not done. */
-    Optional<Obstacle> blocker(TenantControlPlane spec) {
+    public Optional<Obstacle> blocker(TenantControlPlane spec) {
         String version = spec.kubernetesVersion().toString();
         return OptionalRequest.orElse(List.<ClusterObject>of(), () -> objects.list(Kind.OPERATION, Map.of())).stream()
                 .map(Request::new)

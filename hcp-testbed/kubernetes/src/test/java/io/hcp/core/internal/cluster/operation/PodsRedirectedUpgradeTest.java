@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.model.Upgrade;
 import io.hcp.core.HostedControlPlanes;
@@ -8,11 +9,13 @@ import io.hcp.core.internal.cluster.certificates.PodsForeignSecretsTest;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.cluster.RequestedPods;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -126,6 +129,39 @@ class PodsRedirectedUpgradeTest extends RequestedPods {
         assertThat(snapshots())
                 .singleElement()
                 .returns(Optional.of("1.36.3"), snapshot -> snapshot.text("status", "version"));
+    }
+
+    @Test
+    void operation_statusWithTheAcceptedSpecIsLost_followsTheOpenUpgrade() {
+        begin(at("1.35.4"));
+        world.applyAsOther(at("1.36.3"));
+        killAfter(15);
+        FakeUnderCluster cluster = world.open();
+        try (Lease lease = cluster.acquire("backup")) {
+            cluster.objects().replaceStatus(lease, object(TENANT).orElseThrow().with(Map.of(), "status"));
+        }
+
+        commitVersionWithOperation();
+
+        assertRunsTheChosenVersion();
+    }
+
+    @Test
+    void operation_comesWithTheFixForAnEditThatBlocksTheRollback_appliesTheFix() {
+        begin(at("1.35.4"));
+        instances.remove().end();
+        world.breakPods(pod -> pod.object("spec").toString().contains("example.com/bad"));
+        world.applyAsOther(at("1.36.3")
+                .with(
+                        List.of(Map.of("name", "logs", "image", "example.com/bad:1")),
+                        "spec",
+                        "controlPlane",
+                        "additionalContainers"));
+        assertThatThrownBy(() -> PodsForeignSecretsTest.maintainOnce(world)).hasMessageContaining("was not ready");
+
+        commitVersionWithOperation();
+
+        assertRunsTheChosenVersion();
     }
 
     @Test

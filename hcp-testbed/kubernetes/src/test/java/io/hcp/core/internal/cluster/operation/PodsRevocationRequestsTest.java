@@ -1,8 +1,10 @@
 package io.hcp.core.internal.cluster.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.Condition;
+import io.hcp.api.model.Rotation;
 import io.hcp.api.model.RotationStage;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotFile;
@@ -107,6 +109,39 @@ class PodsRevocationRequestsTest extends RequestedPods {
         assertThat(object("Deployment acme").orElseThrow().object("spec").toString())
                 .contains("example.com/bad:2");
         assertThat(status("TenantControlPlane acme", "reconciledSpec")).doesNotContain("example.com/good");
+    }
+
+    @Test
+    void revoke_callAfterAFailedRollout_keepsTheRestOfTheSpecAndReportsTheFailure() {
+        begin();
+        instances.remove().end();
+        world.breakPods(pod -> pod.object("spec").toString().contains("example.com/bad"));
+        world.applyAsOther(withSidecar("example.com/bad:1")
+                .with(List.of("10.1.0.0/16"), "spec", "networkProfile", "loadBalancerSourceRanges"));
+
+        try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
+            assertThatThrownBy(() ->
+                            hcp.rotations().start("acme", Rotation.revoking()).await(Duration.ofHours(1)))
+                    .hasMessageContaining("the revocation ran with the previous spec.controlPlane");
+            assertThat(hcp.rotations().status("acme").orElseThrow().stage()).isEqualTo(RotationStage.DONE);
+        }
+
+        assertThat(object("Service acme").orElseThrow().texts("spec", "loadBalancerSourceRanges"))
+                .containsExactly("10.1.0.0/16");
+    }
+
+    @Test
+    void revoke_rollbackOfAnUpgradeHangsOnAnotherEdit_isDone() {
+        begin();
+        world.breakPods(pod -> pod.object("spec").toString().contains("example.com/bad"));
+        world.applyAsOther(withSidecar("example.com/bad:1").with("1.36.3", "spec", "kubernetes", "version"));
+        pass(Duration.ofSeconds(5));
+
+        revoke();
+        rest(Duration.ofMinutes(15));
+
+        assertThat(status(OPERATION, "phase")).as(status(OPERATION, "message")).isEqualTo("Done");
+        assertThat(status("TenantControlPlane acme", "version")).isEqualTo("1.35.4");
     }
 
     @Test
