@@ -57,6 +57,7 @@ record Actions(UnderWorld world, Calls calls, Commands commands) {
             case BREAK_RELEASE -> breakRelease(choice);
             case RESTART_CONTAINER -> commands.restartContainer(choice);
             case OLDER_COPY -> commands.backups().restoreOlder(choice);
+            case OLDER_OBJECT -> commands.objectBackups().restoreOlder(choice);
             case KUBECTL_FOREIGN_SECRET -> commands.applyForeignSecret();
             case REPLACE_SIGNER -> commands.replaceSigner();
             case ADOPTION -> calls.adoption(process, choice);

@@ -73,6 +73,23 @@ record Administrator(UnderWorld world) {
         write((objects, lease) -> objects.create(lease, withStatus ? object : object.with(null, "status")));
     }
 
+    /** Updates an object to the spec, labels and annotations of a backup, and to its status if it has one. */
+    void overwrite(ClusterObject present, ClusterObject backup) {
+        ClusterObject changed = present.with(backup.object("metadata", "labels"), "metadata", "labels")
+                .with(backup.object("metadata", "annotations"), "metadata", "annotations");
+        if (!backup.object("spec").isEmpty()) {
+            changed = changed.with(backup.object("spec"), "spec");
+        }
+        if (present.kind().equals(Kind.SERVICE)) { // The address is immutable.
+            changed = changed.with(present.text("spec", "clusterIP").orElse(null), "spec", "clusterIP");
+        }
+        update(changed);
+        if (!backup.object("status").isEmpty()) {
+            ClusterObject updated = Objects.requireNonNull(world.objects().get(present.id()));
+            write((objects, lease) -> objects.replaceStatus(lease, updated.with(backup.object("status"), "status")));
+        }
+    }
+
     /** Removes an object despite its finalizers, and restores it from a backup of that moment. */
     void replaceFromBackup(ClusterObject object, boolean withStatus) {
         update(object.with(null, "metadata", "finalizers"));

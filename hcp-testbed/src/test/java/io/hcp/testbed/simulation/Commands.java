@@ -43,6 +43,7 @@ final class Commands {
     private final Platform platform;
     private final Model model;
     private final Backups backups;
+    private final ObjectBackups objectBackups;
     private int requests;
 
     Commands(UnderWorld world, Platform platform, Model model) {
@@ -51,6 +52,7 @@ final class Commands {
         this.platform = platform;
         this.model = model;
         this.backups = new Backups(world, model);
+        this.objectBackups = new ObjectBackups(world, model);
         byte[] identity = SnapshotFiles.KEY.identity().getBytes(StandardCharsets.UTF_8);
         world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "key")
                 .with(Base64.getEncoder().encodeToString(identity), "data", "identity"));
@@ -63,6 +65,10 @@ final class Commands {
 
     Backups backups() {
         return backups;
+    }
+
+    ObjectBackups objectBackups() {
+        return objectBackups;
     }
 
     /** Applies the specs in Git and prunes the neighbour's copy, as GitOps would. */

@@ -92,7 +92,9 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         ADOPTION,
         ENCRYPT,
         /** Takes a snapshot. A history with this action keeps all its snapshots in a bucket. */
-        BUCKET
+        BUCKET,
+        /** Like {@link #OLDER_COPY}, for the objects other than the custom resource and the Secrets. */
+        OLDER_OBJECT
     }
 
     /**
@@ -108,24 +110,41 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         Random random = new Random(new SplittableRandom(seed).nextLong());
         List<Action> actions = new ArrayList<>(
                 List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT, Action.CHANGE_FEATURE));
-        Stream.of(Action.values()).filter(any -> random.nextInt(3) == 0).forEach(actions::add);
+        Stream.of(Action.values())
+                .filter(action -> action != Action.OLDER_OBJECT && random.nextInt(3) == 0)
+                .forEach(actions::add);
         if (actions.contains(Action.OLDER_COPY)) {
             // A copy is older only if something has changed since.
             actions.addAll(List.of(Action.OLDER_COPY, Action.ROTATE, Action.ROTATE, Action.CHANGE_FEATURE));
         }
         boolean restores = actions.contains(Action.RESTORE) || actions.contains(Action.KUBECTL_RESTORE);
+        Store store = oneOf(List.of(Store.values()), random);
+        DeletionPolicy policy = oneOf(List.of(DeletionPolicy.values()), random);
+        List<Step> steps = Stream.of(
+                        Stream.of(FIRST_ENCRYPTION).filter(any -> actions.contains(Action.ROTATE) && seed % 3 != 0),
+                        Stream.of(FIRST_SNAPSHOT).filter(any -> restores),
+                        Stream.generate(() -> step(oneOf(actions, random), random)))
+                .flatMap(part -> part)
+                .limit(STEPS)
+                .toList();
         return new History(
                 seed,
-                oneOf(List.of(Store.values()), random),
-                oneOf(List.of(DeletionPolicy.values()), random),
-                Stream.of(
-                                Stream.of(FIRST_ENCRYPTION)
-                                        .filter(any -> actions.contains(Action.ROTATE) && seed % 3 != 0),
-                                Stream.of(FIRST_SNAPSHOT).filter(any -> restores),
-                                Stream.generate(() -> step(oneOf(actions, random), random)))
-                        .flatMap(steps -> steps)
-                        .limit(STEPS)
-                        .toList());
+                store,
+                policy,
+                Stream.concat(steps.stream(), olderObjects(seed, actions)).toList());
+    }
+
+    /**
+     * Returns further steps for a third of the seeds. They come last and have their own generator, so that the steps
+     * before them still find the defects that are recorded for a seed.
+     */
+    private static Stream<Step> olderObjects(long seed, List<Action> actions) {
+        Random random = new Random(new SplittableRandom(seed).split().nextLong());
+        if (random.nextInt(3) != 0) {
+            return Stream.empty();
+        }
+        return Stream.of(Action.OLDER_OBJECT, oneOf(actions, random), Action.OLDER_OBJECT, oneOf(actions, random))
+                .map(action -> step(action, random));
     }
 
     private static Step step(Action action, Random random) {

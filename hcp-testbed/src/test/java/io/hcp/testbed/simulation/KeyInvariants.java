@@ -29,6 +29,7 @@ final class KeyInvariants {
 
     private final UnderWorld world;
     private final Trace trace;
+    private final RestoredPods restoredPods;
     /** The CA certificates and public keys that the API servers have trusted. */
     private final Set<String> seen = new HashSet<>();
 
@@ -38,9 +39,10 @@ final class KeyInvariants {
     /** API servers reload the trust bundle, so a restored copy is in effect until the library replaces it. */
     private Optional<String> restoredBundle = Optional.empty();
 
-    KeyInvariants(UnderWorld world, Trace trace) {
+    KeyInvariants(UnderWorld world, Trace trace, RestoredPods restoredPods) {
         this.world = world;
         this.trace = trace;
+        this.restoredPods = restoredPods;
     }
 
     /** Called when the tenant is deleted with its keys. */
@@ -70,12 +72,14 @@ final class KeyInvariants {
                 new PodView(pod).secrets().stream().noneMatch(name -> name.startsWith("globe")),
                 "a pod mounts another tenant's Secret",
                 pod::name));
+        List<ClusterObject> checked =
+                replicas.stream().filter(pod -> !restoredPods.isExempt(pod)).toList();
         checkEncryption(
                 objects,
-                replicas.stream()
+                checked.stream()
                         .flatMap(pod -> world.apiServers().of(pod).stream())
                         .toList());
-        checkTrust(objects, replicas);
+        checkTrust(objects, checked);
     }
 
     private void checkEncryption(Map<String, ClusterObject> objects, List<FakeApiServer> servers) {

@@ -48,6 +48,8 @@ final class Model {
     private final List<Object> neighbour;
     private final String id;
     private final KeyInvariants keys;
+    private final RequestInvariants requests = new RequestInvariants();
+    private final RestoredPods restoredPods = new RestoredPods();
     private final StoredSecrets secrets;
 
     private final Set<String> acknowledged = new TreeSet<>();
@@ -80,7 +82,7 @@ final class Model {
         this.databases = databases;
         this.store = store;
         this.id = store == History.Store.ADOPTED ? KamajiWorld.SCHEMA : ID;
-        this.keys = new KeyInvariants(world, trace);
+        this.keys = new KeyInvariants(world, trace, restoredPods);
         String root = store.isShared() && !store.isPostgresql() ? "/" + id : "/registry";
         this.secrets = new StoredSecrets(() -> datastores().stream().findFirst(), root + "/secrets/default/");
         world.apiServers().serve(Platform.NAME, secrets);
@@ -122,6 +124,10 @@ final class Model {
         markerTimes = restoreTimes();
     }
 
+    void deploymentRestored() {
+        restoredPods.deploymentRestored(world.objects());
+    }
+
     void restoreRequested() {
         requestedRestores++;
     }
@@ -158,10 +164,12 @@ final class Model {
         boolean write = world.time().nanoTime() >= nextWrite;
         if (now != objects) {
             objects = now;
+            restoredPods.follow(objects);
             followDeletion();
             followRestore();
             checkCertificates();
             keys.check(objects);
+            requests.check(objects);
         } else if (!write) {
             return;
         }
@@ -184,7 +192,7 @@ final class Model {
                 missing.isEmpty(),
                 "the tenant serves without acknowledged objects",
                 () -> missing.size() + " of " + acknowledged.size());
-        for (FakeApiServer server : world.apiServers().ready(Platform.NAME)) {
+        for (FakeApiServer server : servers()) {
             Optional<StoredValue> unreadable =
                     values.stream().filter(value -> !server.canRead(value)).findFirst();
             Violation.require(
@@ -204,14 +212,19 @@ final class Model {
                     .forEach(secret -> authorities.put(secret.id(), secret.object("data")));
         }
         String value = VALUE + world.time().nanoTime();
-        if (!authorities.isEmpty()) {
-            List<FakeApiServer> servers = world.apiServers().ready(Platform.NAME);
+        List<FakeApiServer> servers = servers();
+        if (!authorities.isEmpty() && !servers.isEmpty()) {
             secrets.store(
                     etcd, servers.get(acknowledged.size() % servers.size()).write(value));
             acknowledged.add(value);
             interrupted = Optional.empty();
             trace.occurred("write acknowledged");
         }
+    }
+
+    /** Leaves out {@link RestoredPods}: they may not read newer objects, and may write with a withdrawn key. */
+    private List<FakeApiServer> servers() {
+        return world.apiServers().ready(Platform.NAME, pod -> !restoredPods.isExempt(pod));
     }
 
     private Stream<ClusterObject> readyPods(String component) {
@@ -276,6 +289,7 @@ final class Model {
         acknowledged.clear();
         authorities.clear();
         keys.forget();
+        requests.forget();
         deletions++;
     }
 
@@ -357,7 +371,9 @@ final class Model {
     /** Checks what must hold once the tenant has converged. */
     void checkAtTheEnd() {
         keys.requireRepaired();
+        restoredPods.requireRepaired();
         keys.check(world.objects());
+        serving().forEach(this::checkValues);
         snapshots.all().forEach(SnapshotFiles.Content::requireReadable);
         Violation.require(neighbour().equals(neighbour), "the neighbour was touched", () -> "globe");
     }

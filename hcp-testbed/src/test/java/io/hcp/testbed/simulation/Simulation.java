@@ -104,8 +104,9 @@ public final class Simulation {
             converge(model, actions);
         }
         model.requireWrites();
+        Runnable backUp = () -> backUp(actions.commands());
         for (History.Step step : history.steps()) {
-            actions.commands().backups().takeIfChanged();
+            backUp.run();
             int process = step.variant() % PROCESSES;
             String details = actions.run(
                     step.action(), new Random(new SplittableRandom(step.variant()).nextLong()), processes.get(process));
@@ -113,7 +114,7 @@ public final class Simulation {
                 tell(step.action().toString(), details);
             }
             model.check();
-            pass(Duration.ofMillis(step.millis()), model, actions.commands().backups()::takeIfChanged);
+            pass(Duration.ofMillis(step.millis()), model, backUp);
         }
         pass(BETWEEN_REMEDIES, model);
         processes.forEach(SimulatedProcess::heal);
@@ -121,6 +122,16 @@ public final class Simulation {
         world.breakPods(pod -> false);
         converge(model, actions);
         model.checkAtTheEnd();
+        if (history.has(History.Action.OLDER_OBJECT)) {
+            actions.commands().objectBackups().requireRepaired();
+        }
+    }
+
+    private void backUp(Commands commands) {
+        commands.backups().takeIfChanged();
+        if (history.has(History.Action.OLDER_OBJECT)) {
+            commands.objectBackups().takeIfChanged();
+        }
     }
 
     private void prepareStore() {

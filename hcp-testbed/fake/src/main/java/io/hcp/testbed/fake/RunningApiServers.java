@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The API servers of all simulated replicas, with the files that each has read at its start. Thread-safe. */
 public final class RunningApiServers {
@@ -28,9 +29,15 @@ public final class RunningApiServers {
 
     /** Returns the API servers of a tenant's ready replicas. */
     public List<FakeApiServer> ready(String tenant) {
+        return ready(tenant, pod -> true);
+    }
+
+    /** Returns the API servers of those ready replicas whose pods match the filter. */
+    public List<FakeApiServer> ready(String tenant, Predicate<ClusterObject> filter) {
         synchronized (world) {
             return world.list(Kind.POD, new TenantNames(UnderWorld.NAMESPACE, tenant).replicaLabels()).stream()
                     .filter(UnderBudgets::isReady)
+                    .filter(filter)
                     .flatMap(pod -> of(pod).stream())
                     .toList();
         }
