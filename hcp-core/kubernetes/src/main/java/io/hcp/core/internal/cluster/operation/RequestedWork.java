@@ -20,6 +20,7 @@ import io.hcp.core.internal.maintain.RequestHandler;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -182,6 +183,10 @@ record RequestedWork(
     }
 
     private Map<String, Object> restore(Request request, Consumer<Operation> begun) {
+        Optional<String> recorded = recordedEnd(request);
+        if (recorded.isPresent()) {
+            return Map.of("endedAt", recorded.get());
+        }
         boolean done = request.begun()
                 .flatMap(start -> tenant(request).flatMap(resource -> restoredSince(resource, start)))
                 .isPresent();
@@ -199,6 +204,25 @@ record RequestedWork(
         String end = cluster.serverTime(time.instant()).toString();
         noteDone(request, end);
         return Map.of("endedAt", end);
+    }
+
+    /**
+     * Returns when a started restore completed, if that was recorded. The TenantOperation may be an older copy that
+     * still shows it as running, and a later restore may have begun since.
+     */
+    private Optional<String> recordedEnd(Request request) {
+        return request.begun()
+                .flatMap(start -> target().completedAt(request)
+                        .or(() -> tenant(request).flatMap(resource -> DoneOperations.doneAt(resource, request)))
+                        .filter(end -> !isBefore(end, start)));
+    }
+
+    private static boolean isBefore(String time, Instant other) {
+        try {
+            return Instant.parse(time).isBefore(other);
+        } catch (DateTimeParseException e) {
+            return true; // The annotation was edited, so it proves nothing.
+        }
     }
 
     private void noteDone(Request request, String end) {
