@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Remembers the UID of the tenant on which a TenantOperation has started. Without it, a later attempt could recreate
@@ -102,11 +103,16 @@ record OperationTarget(UnderCluster cluster, Lease lease) {
                 .map(resource -> cluster.objects().replace(lease, change.apply(resource))));
     }
 
-    /** Returns when the restore completed according to the tenant's data record, which outlives its custom resource. */
+    /**
+     * Returns when the restore completed according to the tenant's data record, which outlives its custom resource.
+     * Reads the record from all Secrets, because the CA's Secret may come from the same backup as the request.
+     */
     Optional<String> completedAt(Request request) {
-        return caSecret(request)
-                .flatMap(DataRecord::on)
-                .map(record -> record.restores().get(DoneOperations.key(request)));
+        TenantNames names = new TenantNames(cluster.namespace(), request.tenant());
+        return cluster.objects().list(Kind.SECRET, names.labels()).stream()
+                .flatMap(secret -> DataRecord.on(secret).stream())
+                .flatMap(record -> Stream.ofNullable(record.restores().get(DoneOperations.key(request))))
+                .findFirst();
     }
 
     void recordCompletion(Request request, String end) {

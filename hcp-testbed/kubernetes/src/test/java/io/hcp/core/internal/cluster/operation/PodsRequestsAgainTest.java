@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.cluster.RequestedPods;
+import io.hcp.testbed.fake.FakeUnderCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,35 @@ class PodsRequestsAgainTest extends RequestedPods {
         bringBack(back, true);
         assertThat(object("TenantControlPlane acme")).isEmpty();
         assertRefused();
+    }
+
+    /** The tenant is paused, so that no reconcile corrects the older copies before the request is read. */
+    @Test
+    void restore_backWithTheTenantAndItsCaFromBeforeIt_isRefused() {
+        begin();
+        ClusterObject ca = object("Secret acme-ca").orElseThrow();
+        ClusterObject tenant = object("TenantControlPlane acme").orElseThrow();
+        askForSnapshot("before");
+        pass(Duration.ofSeconds(10));
+        askForRestore("back", "before");
+        pass(Duration.ofMinutes(1));
+        put("two");
+
+        overwrite(tenant.withAnnotation("hcp.io/paused-until", "2099-01-01T00:00:00Z"));
+        overwrite(ca);
+        bringBack(object("TenantOperation back").orElseThrow(), false);
+
+        assertThat(stored()).containsExactly("one", "two");
+        assertRefused();
+    }
+
+    private void overwrite(ClusterObject backup) {
+        ClusterObject present = object(backup.id()).orElseThrow();
+        try (FakeUnderCluster cluster = world.open();
+                Lease lease = cluster.acquire("kubectl")) {
+            cluster.objects()
+                    .replace(lease, present.with(backup.object("metadata", "annotations"), "metadata", "annotations"));
+        }
     }
 
     @Test
