@@ -17,4 +17,16 @@ class FoundOlderObjectsTest {
                                 "7,SHARED,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:0:60000,RESTORE:0:1000,FAULT:20:0,OLDER_OBJECT:1035:60000"))
                 .contains("TenantOperation request-2 (Running, started)", "remedy: restore a snapshot");
     }
+
+    @Test
+    void deployment_fromBeforeEncryption_isReplacedByReplicasThatEncrypt() {
+        assertThat(run("1,SHARED,DELETE,ENCRYPT:0:60000,OLDER_OBJECT:3300:20000"))
+                .contains("RECREATE Deployment acme from backup 0");
+    }
+
+    @Test
+    void deploymentAndSecrets_fromBeforeEncryption_areReplacedByReplicasThatEncrypt() {
+        assertThat(run("2,SHARED,DELETE,ENCRYPT:0:60000,OLDER_COPY:11760:0,OLDER_OBJECT:220:20000"))
+                .contains("ALL_SECRETS from backup 0", "UPDATE Deployment acme from backup 0");
+    }
 }

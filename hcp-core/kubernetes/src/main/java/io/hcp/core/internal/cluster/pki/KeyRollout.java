@@ -34,6 +34,7 @@ public final class KeyRollout {
         boolean isLost = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
         Optional<EncryptionAtRest> now;
         try {
+            isLost |= config.isEmpty() && hasEncrypted(secrets);
             now = (isLost ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
@@ -54,6 +55,15 @@ public final class KeyRollout {
         return first(tenant.spec(), tenant.encryption(), live, secrets)
                 .map(tenant::withSpec)
                 .orElse(tenant);
+    }
+
+    /**
+     * Returns whether any config encrypts. Such a config is written only after the first rollout, so a template without
+     * a config is then an older copy of the Deployment, and must not turn encryption off for a rollout.
+     */
+    private static boolean hasEncrypted(TenantSecrets secrets) {
+        return secrets.encryptionConfigs().stream()
+                .anyMatch(config -> EncryptionFile.writing(config).isPresent());
     }
 
     /**

@@ -224,6 +224,17 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
         return text(names.files(Component.KUBE_APISERVER), ContainerFiles.key("config/" + EncryptionFile.NAME));
     }
 
+    /** Returns the latest encryption config, and those of all rollouts whose Secrets still exist. They contain keys. */
+    List<String> encryptionConfigs() {
+        String key = StartupFiles.key(Component.KUBE_APISERVER, "config/" + EncryptionFile.NAME);
+        return Stream.concat(
+                        latestEncryptionConfig().stream(),
+                        secrets.keySet().stream()
+                                .filter(name -> StartupFiles.isSecret(names, name))
+                                .flatMap(name -> text(name, key).stream()))
+                .toList();
+    }
+
     private Optional<Location> location(String path) {
         for (Authority authority : Authority.values()) {
             if (path.equals(authority.path() + ".crt") || path.equals(authority.path() + ".key")) {
