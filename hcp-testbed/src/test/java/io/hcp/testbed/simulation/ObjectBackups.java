@@ -87,7 +87,8 @@ final class ObjectBackups {
             List<Backup> earlier = backups.computeIfAbsent(group, any -> new ArrayList<>());
             if (!copies.isEmpty()
                     && (!group.isOwned() || hasTenant())
-                    && (earlier.isEmpty() || !earlier.get(earlier.size() - 1).objects().equals(copies))) {
+                    && (earlier.isEmpty()
+                            || !earlier.get(earlier.size() - 1).objects().equals(copies))) {
                 earlier.add(new Backup(copies, model.deletions()));
             }
         }
@@ -122,7 +123,8 @@ final class ObjectBackups {
         Group group = groups.get(0);
         int moment = (int) (choice.nextDouble() * usable(group).size());
         Backup backup = usable(group).get(moment);
-        ClusterObject one = backup.objects().get((int) (choice.nextDouble() * backup.objects().size()));
+        ClusterObject one = backup.objects()
+                .get((int) (choice.nextDouble() * backup.objects().size()));
         List<ClusterObject> copies = choice.nextBoolean() ? backup.objects() : List.of(one);
         boolean withStatus = choice.nextBoolean() && !group.isOwned();
         Method method = History.oneOf(List.of(Method.values()), choice);
@@ -187,13 +189,15 @@ final class ObjectBackups {
     private static String describe(ClusterObject copy) {
         return copy.id()
                 + copy.text(STATUS, "phase")
-                        .map(phase -> " (" + phase + (copy.text(STATUS, "startedAt").isPresent() ? ", started)" : ")"))
+                        .map(phase ->
+                                " (" + phase + (copy.text(STATUS, "startedAt").isPresent() ? ", started)" : ")"))
                         .orElse("");
     }
 
     private void put(ClusterObject copy, Method method) {
         Optional<ClusterObject> present = Optional.ofNullable(world.objects().get(copy.id()));
-        if (method == Method.UPDATE && present.filter(found -> !found.isDeleting()).isPresent()) {
+        if (method == Method.UPDATE
+                && present.filter(found -> !found.isDeleting()).isPresent()) {
             administrator.overwrite(present.orElseThrow(), copy);
             return;
         }

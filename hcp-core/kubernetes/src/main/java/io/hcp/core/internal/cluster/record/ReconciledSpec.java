@@ -16,7 +16,8 @@ import java.util.Optional;
  * @param readyControlPlane the {@code spec.controlPlane} with which the tenant was last ready; present only until it
  *     is ready with the one in {@code spec}
  */
-public record ReconciledSpec(String operation, Map<String, Object> spec, Optional<Map<String, Object>> readyControlPlane) {
+public record ReconciledSpec(
+        String operation, Map<String, Object> spec, Optional<Map<String, Object>> readyControlPlane) {
     /** The name of the status field that stores the reconciled spec as JSON. */
     public static final String FIELD = "reconciledSpec";
 
@@ -29,7 +30,8 @@ public record ReconciledSpec(String operation, Map<String, Object> spec, Optiona
         Map<String, Object> note =
                 object.text("status", FIELD).map(Models::read).orElse(Map.of());
         return note.get(OPERATION) instanceof String operation
-                ? objectIn(note, SPEC).map(spec -> new ReconciledSpec(operation, spec, objectIn(note, READY_CONTROL_PLANE)))
+                ? objectIn(note, SPEC)
+                        .map(spec -> new ReconciledSpec(operation, spec, objectIn(note, READY_CONTROL_PLANE)))
                 : Optional.empty();
     }
 

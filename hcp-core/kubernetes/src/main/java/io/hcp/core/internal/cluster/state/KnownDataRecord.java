@@ -146,8 +146,9 @@ record KnownDataRecord(
     /** Returns the custom resource with the Kubernetes version that its data needs, if its spec has an older one. */
     ClusterObject withNeededVersion(ClusterObject tenant) {
         return newest(tenant)
-                .filter(record ->
-                        UpgradeState.specVersion(tenant).filter(record::needsNewerThan).isPresent())
+                .filter(record -> UpgradeState.specVersion(tenant)
+                        .filter(record::needsNewerThan)
+                        .isPresent())
                 .flatMap(DataRecord::version)
                 .map(version -> tenant.with(version.toString(), "spec", "kubernetes", "version"))
                 .orElse(tenant);

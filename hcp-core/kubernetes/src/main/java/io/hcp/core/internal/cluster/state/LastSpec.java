@@ -62,14 +62,15 @@ public final class LastSpec {
      */
     public static Optional<Map<String, Object>> withLastReadyControlPlane(ClusterObject object) {
         return noted(object, new StatusView(object).journal())
-                .flatMap(note -> note.readyControlPlane().map(ready -> object.with(note.spec(), "spec")
-                        .with(ready, "spec", "controlPlane")
-                        .object("spec")));
+                .flatMap(note -> note.readyControlPlane()
+                        .map(ready -> object.with(note.spec(), "spec")
+                                .with(ready, "spec", "controlPlane")
+                                .object("spec")));
     }
 
     private static Optional<ReconciledSpec> noted(ClusterObject object, Optional<JournalEntry> last) {
-        return last.flatMap(entry -> ReconciledSpec.of(object)
-                .filter(note -> entry.operation().id().equals(note.operation())));
+        return last.flatMap(entry ->
+                ReconciledSpec.of(object).filter(note -> entry.operation().id().equals(note.operation())));
     }
 
     private static boolean isDone(JournalEntry entry) {

@@ -23,11 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Requests a TenantSnapshot before a spec raises the version by several minor versions, and waits for it. */
-public record SnapshotBeforeUpgrade(
-        UnderCluster cluster,
-        Time time,
-        TenantReader reader,
-        ClusterJournal journal) {
+public record SnapshotBeforeUpgrade(UnderCluster cluster, Time time, TenantReader reader, ClusterJournal journal) {
     /** How long to wait for any process to start the snapshot. */
     private static final Duration PICK_UP = Duration.ofMinutes(5);
 

@@ -132,8 +132,7 @@ public record UpgradeObserver(
 
     /** The checks of an upgrade cover each version on its path, except one that has failed since. */
     private static boolean hasChecked(UpgradeState upgrade, KubernetesVersion version) {
-        return upgrade.target().equals(version)
-                || (upgrade.remaining().contains(version) && !upgrade.isRollingBack());
+        return upgrade.target().equals(version) || (upgrade.remaining().contains(version) && !upgrade.isRollingBack());
     }
 
     /**

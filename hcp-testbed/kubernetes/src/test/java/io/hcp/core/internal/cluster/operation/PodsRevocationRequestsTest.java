@@ -169,7 +169,9 @@ class PodsRevocationRequestsTest extends RequestedPods {
         revoke();
         rest(Duration.ofMinutes(30));
 
-        assertThat(status(OPERATION, "message")).startsWith("stage Distributing; the tenant reports ").containsPattern("pod acme-\\S+ is not ready");
+        assertThat(status(OPERATION, "message"))
+                .startsWith("stage Distributing; the tenant reports ")
+                .containsPattern("pod acme-\\S+ is not ready");
     }
 
     @Test
