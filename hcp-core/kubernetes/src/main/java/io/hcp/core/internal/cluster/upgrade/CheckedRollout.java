@@ -21,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Replaces the replicas of a tenant one at a time, and checks each new replica before the next one starts. During a
@@ -68,17 +69,24 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
                 next.filter(pod -> passes(context, pod)).ifPresent(checked::add);
             } else {
                 context.apply(updated.isEmpty() ? held : released.object());
-                watch.awaitDeployment(
-                        desired,
-                        found -> found.isObserved() && found.updatedReplicas() > updated.size(),
-                        time.nanoTime() + LIMIT.toNanos());
+                await(context, desired, found -> found.isObserved() && found.updatedReplicas() > updated.size());
                 context.apply(held);
             }
         }
         context.apply(released.object());
-        watch.awaitDeployment(desired, DeploymentView::isRolledOut, time.nanoTime() + LIMIT.toNanos());
+        await(context, desired, DeploymentView::isRolledOut);
         return checked.size() + " replicas have passed, and pod " + new LeaderCheck(time, apiServers).await()
                 + " runs the controllers";
+    }
+
+    /** Forces a new plan if another client replaces the pod template, because the counts then refer to other pods. */
+    private void await(StepContext context, DesiredObjects desired, Predicate<DeploymentView> done) {
+        Optional<String> expected = digest(new DeploymentView(desired.deployment()).template());
+        Predicate<DeploymentView> isReplaced =
+                found -> !digest(found.template()).equals(expected);
+        if (isReplaced.test(watch.awaitDeployment(desired, done.or(isReplaced), time.nanoTime() + LIMIT.toNanos()))) {
+            throw context.changedMeanwhile();
+        }
     }
 
     private static Optional<String> digest(PodView pod) {

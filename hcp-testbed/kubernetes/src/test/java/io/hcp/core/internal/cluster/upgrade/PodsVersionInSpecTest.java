@@ -98,6 +98,18 @@ class PodsVersionInSpecTest extends EncryptedPods {
     }
 
     @Test
+    void apply_deploymentIsRestoredFromABackupDuringTheChecks_plansAgain() {
+        create(OLD);
+        Map<String, Object> older = object("Deployment acme").object("spec");
+        FakeUnderCluster cluster = world.open();
+        cluster.later(Duration.ofSeconds(15), () -> edit("Deployment acme", found -> found.with(older, "spec")));
+
+        InMemoryPods.on(cluster).apply(NEW).awaitReady(LIMIT);
+
+        assertThat(images()).isEqualTo(NEW_IMAGES);
+    }
+
+    @Test
     void apply_badRelease_canGoBackOrTryAgain() {
         create(OLD);
         breakRelease();
