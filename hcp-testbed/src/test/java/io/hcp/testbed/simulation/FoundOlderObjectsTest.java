@@ -19,6 +19,14 @@ class FoundOlderObjectsTest {
     }
 
     @Test
+    void unfinishedRestore_pendingInABackup_runsAsANewRequest() {
+        assertThat(
+                        run(
+                                "1400103,POSTGRESQL,RETAIN,KUBECTL_SNAPSHOT:0:8000,TENANT_FROM_BACKUP:3210:60000,KUBECTL_RESTORE:6220:3000,CHANGE_FEATURE:136:1000,OLDER_COPY:8938:3000,OLDER_OBJECT:6380:300"))
+                .contains("EVERYTHING from backup 0", "RECREATE TenantOperation request-2 from backup 0");
+    }
+
+    @Test
     void deployment_fromBeforeEncryption_isReplacedByReplicasThatEncrypt() {
         assertThat(run("1,SHARED,DELETE,ENCRYPT:0:60000,OLDER_OBJECT:3300:20000"))
                 .contains("RECREATE Deployment acme from backup 0");

@@ -128,6 +128,10 @@ final class Model {
         restoredPods.deploymentRestored(world.objects());
     }
 
+    boolean hasCompletedRestore(String operation) {
+        return requests.hasCompleted(operation);
+    }
+
     void restoreRequested() {
         requestedRestores++;
     }

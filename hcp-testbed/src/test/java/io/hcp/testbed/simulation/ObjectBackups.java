@@ -130,8 +130,8 @@ final class ObjectBackups {
         Method method = History.oneOf(List.of(Method.values()), choice);
         for (ClusterObject copy : copies) {
             put(withStatus ? copy : copy.with(null, STATUS), method);
-            if (backup.deletions() != model.deletions() && isNewRestore(copy)) {
-                // The list of completed restores was deleted with the tenant's data, so this is a new request.
+            if (isNewRestore(copy) && !model.hasCompletedRestore(copy.name())) {
+                // The operation never finished, or its tenant was deleted since, so this is a new request.
                 model.restoreRequested();
             }
         }

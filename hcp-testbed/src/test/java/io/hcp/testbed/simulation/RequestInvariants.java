@@ -22,6 +22,10 @@ final class RequestInvariants {
         running.clear();
     }
 
+    boolean hasCompleted(String name) {
+        return completed.containsKey(name);
+    }
+
     void check(Map<String, ClusterObject> objects) {
         objects.values().stream()
                 .filter(object -> object.kind().equals(Kind.OPERATION))
