@@ -58,6 +58,7 @@ class PodsCrashE2E {
             "EtcdSteps.replaceMembers",
             "EtcdSteps.addMembers",
             "EtcdSteps.recover",
+            "EtcdSteps.removeSeeded",
             "SpecSteps.adoptRevision",
             "ControlPlaneSteps.shareKey",
             "ReadinessSteps.awaitReplacement",

@@ -27,6 +27,23 @@ class FoundOlderObjectsTest {
     }
 
     @Test
+    void statefulSet_updatedToItsTemplateDuringARestore_isCreatedAgain() {
+        assertThat(
+                        run(
+                                "1400412,ONE_MEMBER,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,SUSPEND:9557:300,APPLY:6380:8000,FAULT:1140:1000,CREATE:2604:0,KUBECTL_DELETE_OBJECT:910:300,KUBECTL_RESTORE:8029:300,CREATE:2801:8000,CREATE:4816:60000,REQUESTS_FROM_BACKUP:4109:0,APPLY:7524:1000,SNAPSHOT:3682:0,OLDER_OBJECT:4916:1000,APPLY:2358:8000,OLDER_OBJECT:6981:60000,FAULT:4809:300"))
+                .contains("UPDATE StatefulSet acme-etcd from backup 3")
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void statefulSet_recreatedWithItsTemplateDuringARestore_isCreatedAgain() {
+        assertThat(
+                        run(
+                                "1400398,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,SNAPSHOT:706:3000,KUBECTL_CREDENTIAL:5888:20000,UPGRADE:7473:8000,RECONCILE:9213:3000,KUBECTL_CREDENTIAL:3644:20000,REQUESTS_FROM_BACKUP:8653:1000,CHANGE_FEATURE:1885:20000,ADOPTION:2451:3000,KUBECTL_RESTORE:1575:60000,CHANGE_FEATURE:656:0,OLDER_OBJECT:5280:60000,TENANT_FROM_BACKUP:6202:3000,OLDER_OBJECT:9898:8000,KUBECTL_CREDENTIAL:4397:20000"))
+                .contains("RECREATE StatefulSet acme-etcd from backup 1");
+    }
+
+    @Test
     void deployment_fromBeforeEncryption_isReplacedByReplicasThatEncrypt() {
         assertThat(run("1,SHARED,DELETE,ENCRYPT:0:60000,OLDER_OBJECT:3300:20000"))
                 .contains("RECREATE Deployment acme from backup 0");

@@ -41,10 +41,10 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         if (isRecovery(observed.volumes(), members, desired)) {
             plan.add(
                     steps.recover(), "from " + observed.volumes().survivor().orElseThrow() + ", as the user requested");
-        } else if (members.isEmpty() || members.get().isScaledDown(observed.volumes(), desired)) {
-            plan.add(
-                    steps.start(),
-                    members.isEmpty() ? "the etcd StatefulSet does not exist" : "the etcd StatefulSet was scaled down");
+        } else if (members.isEmpty()
+                || members.get().isSeeded()
+                || members.get().isScaledDown(observed.volumes(), desired)) {
+            planStart(plan, members);
             if (!observed.volumes().isEmpty() && desired > 1) {
                 plan.add(steps.addMembers(), "members without data copy it from the others");
             }
@@ -63,6 +63,18 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         }
         return untouched;
     }
+
+    private void planStart(ClusterPlanBuilder plan, Optional<ObservedMembers> members) {
+        if (members.isEmpty()) {
+            plan.add(steps.start(), "the etcd StatefulSet does not exist");
+        } else if (members.get().isSeeded()) {
+            plan.add(steps.removeSeeded(members.get()), "it has the temporary template of a restore");
+            plan.add(steps.start(), "with the normal template");
+        } else {
+            plan.add(steps.start(), "the etcd StatefulSet was scaled down");
+        }
+    }
+
     /**
      * Returns whether the etcd StatefulSet exists. If it does not exist, the control plane is started at the same time
      * as etcd.

@@ -1,10 +1,14 @@
 package io.hcp.core.internal.cluster.etcd;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rollout.ImageTrial;
+import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.status.StatusWriter;
@@ -34,6 +38,31 @@ public record EtcdSteps(
     ClusterStep start() {
         return ClusterStep.of(StepIds.START_DATASTORE, Duration.ofMillis(300), starter::start)
                 .with(Downtime.UNTIL_ROLLOUT);
+    }
+
+    /**
+     * Deletes a StatefulSet that a backup tool has brought back with the init container of a restore, and its pods that
+     * cannot start. The other pods keep running. An apply would not remove that container, because the tool owns it.
+     */
+    ClusterStep removeSeeded(ObservedMembers members) {
+        return ClusterStep.of("remove etcd StatefulSet", Duration.ofSeconds(2), context -> {
+            ClusterObject set = members.set().object();
+            workloads
+                    .objects()
+                    .orphanAll(
+                            context.lease(),
+                            Kind.STATEFUL_SET,
+                            workloads.names().labels());
+            if (!workloads.objects().awaitEnd(set, WorkloadWatch.LIMIT)) {
+                throw new HcpException(
+                        ErrorKind.TIMEOUT, set + " still exists after " + WorkloadWatch.LIMIT, "check its finalizers");
+            }
+            starter.cache().delete(context.lease(), set);
+            workloads.members().stream()
+                    .filter(pod -> members.isSeeded(pod) && !pod.isReady())
+                    .forEach(pod -> roller.deletePod(context.lease(), pod));
+            return set.id();
+        });
     }
 
     public ClusterStep roll() {

@@ -6,6 +6,7 @@ import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,15 @@ public record ObservedMembers(StatefulSetView set) {
      */
     public boolean haveBootstrapSecret() {
         return set.template().mentions(PodTopology.FOUNDERS);
+    }
+
+    /** Returns whether the StatefulSet has the temporary template of a restore, as in a backup from that moment. */
+    boolean isSeeded() {
+        return isSeeded(set.template());
+    }
+
+    boolean isSeeded(PodView pod) {
+        return pod.secrets().contains(set.object().name() + EtcdObjects.SEED_SUFFIX);
     }
 
     String shortage(int desired) {

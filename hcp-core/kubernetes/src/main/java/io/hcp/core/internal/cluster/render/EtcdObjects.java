@@ -41,6 +41,9 @@ public record EtcdObjects(ObjectMetadata metadata, TenantControlPlane tenant, Co
     /** The etcd flag that makes a member restart as a single-member cluster. */
     public static final String FORCED = "--force-new-cluster=true";
 
+    /** Follows the StatefulSet's name in the name of the Secret that {@link #seed} renders. */
+    public static final String SEED_SUFFIX = "-seed";
+
     private static final String CLUSTER = "initial-cluster";
     /**
      * A deliberately invalid value for {@code --initial-cluster}. Only a member without data parses that flag, so such

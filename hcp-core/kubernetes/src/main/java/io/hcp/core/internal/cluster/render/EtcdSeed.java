@@ -37,7 +37,7 @@ record EtcdSeed(ObjectMetadata metadata, ComponentBlueprint etcd) {
     private static final int MODE = 0440;
 
     private String name() {
-        return metadata.names().etcd() + "-seed";
+        return metadata.names().etcd() + EtcdObjects.SEED_SUFFIX;
     }
 
     Secret secret() {
