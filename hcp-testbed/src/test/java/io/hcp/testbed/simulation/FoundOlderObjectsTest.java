@@ -44,6 +44,12 @@ class FoundOlderObjectsTest {
     }
 
     @Test
+    void deployment_fromTheMiddleOfAnUpgrade_doesNotHoldLaterRollouts() {
+        assertThat(run("1500475,PASSWORDS,DELETE,KUBECTL_SNAPSHOT:0:8000,BREAK_RELEASE:6334:1000,RECONCILE:7925:3000,CHANGE_FEATURE:8626:20000,SUSPEND:2829:0,KUBECTL_APPLY:1387:300,RESTORE:7534:3000,BREAK_RELEASE:2573:0,KUBECTL_APPLY:7753:300,KUBECTL_APPLY:6503:20000,CHANGE_FEATURE:8759:20000,SUSPEND:3056:8000,OLDER_OBJECT:9057:0,CANCEL:595:8000,OLDER_OBJECT:9433:1000,ENCRYPT:378:0"))
+                .contains("KUBECTL_APPLY upgrade", "RECREATE Deployment acme from backup 4");
+    }
+
+    @Test
     void deployment_fromBeforeEncryption_isReplacedByReplicasThatEncrypt() {
         assertThat(run("1,SHARED,DELETE,ENCRYPT:0:60000,OLDER_OBJECT:3300:20000"))
                 .contains("RECREATE Deployment acme from backup 0");

@@ -2,9 +2,11 @@ package io.hcp.core.internal.cluster.state;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.plan.Drift;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.gateway.Lease;
 import java.util.Optional;
 
@@ -25,9 +27,25 @@ public record ServerSideApply(ObjectCache cache, ClusterObjects objects, Admitte
                     ClusterObject stored =
                             live.filter(found -> isUpToDate(fields, found)).orElseGet(() -> store(lease, fields, live));
                     cache.put(stored);
-                    return stored;
+                    return isHeld(stored) && !isHeld(fields) ? release(lease, fields, stored) : stored;
                 },
                 () -> cache.refresh(fields));
+    }
+
+    private static boolean isHeld(ClusterObject object) {
+        return object.kind().equals(Kind.DEPLOYMENT) && new DeploymentView(object).isHeld();
+    }
+
+    /**
+     * Ends the hold of a Deployment that a backup tool has restored from the middle of an upgrade. The tool owns the
+     * field, so an apply can remove it only after taking it over.
+     */
+    private ClusterObject release(Lease lease, ClusterObject fields, ClusterObject held) {
+        ClusterObject owned =
+                objects.apply(lease, withPrecondition(fields.with(0, "spec", "minReadySeconds"), Optional.of(held)));
+        ClusterObject stored = store(lease, fields, Optional.of(owned));
+        cache.put(stored);
+        return stored;
     }
 
     private ClusterObject store(Lease lease, ClusterObject fields, Optional<ClusterObject> live) {

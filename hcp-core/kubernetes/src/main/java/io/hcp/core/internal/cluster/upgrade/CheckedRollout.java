@@ -29,11 +29,6 @@ import java.util.function.Predicate;
  * because a paused Deployment still removes the last old replica.
  */
 public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServers) {
-    /**
-     * The {@code minReadySeconds} that keeps a rollout from advancing. Kubernetes requires it to be less than
-     * {@code progressDeadlineSeconds}, so it is just below the smallest deadline in use.
-     */
-    private static final int HOLD_SECONDS = 599;
     /** How long a replica has to stay ready. */
     private static final Duration OBSERVATION = Duration.ofSeconds(10);
     /** The timeout for a replica that is unready without a known cause. */
@@ -54,7 +49,7 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
     String run(StepContext context) {
         DesiredObjects desired = context.desired();
         DeploymentView released = new DeploymentView(desired.deployment());
-        ClusterObject held = released.object().with(HOLD_SECONDS, "spec", "minReadySeconds");
+        ClusterObject held = released.held();
         Set<String> checked = new HashSet<>();
         context.applyAll(desired.withDeployment(held).controlPlane());
         while (checked.size() < released.replicas()) {

@@ -5,6 +5,12 @@ import java.util.Optional;
 
 /** A typed view of a Deployment. */
 public record DeploymentView(@Override ClusterObject object) implements WorkloadView {
+    /**
+     * The {@code minReadySeconds} that keeps a rollout from advancing. Kubernetes requires it to be less than
+     * {@code progressDeadlineSeconds}, so it is just below the smallest deadline in use.
+     */
+    private static final int HOLD_SECONDS = 599;
+
     public long availableReplicas() {
         return object.number("status", "availableReplicas");
     }
@@ -21,5 +27,14 @@ public record DeploymentView(@Override ClusterObject object) implements Workload
      */
     public Optional<String> replicaFailure() {
         return object.conditionMessage("ReplicaFailure", "True");
+    }
+
+    /** Returns a copy of the Deployment whose rollout does not advance past the next new replica. */
+    public ClusterObject held() {
+        return object.with(HOLD_SECONDS, "spec", "minReadySeconds");
+    }
+
+    public boolean isHeld() {
+        return object.number("spec", "minReadySeconds") == HOLD_SECONDS;
     }
 }
