@@ -56,6 +56,12 @@ class FoundOlderObjectsTest {
     }
 
     @Test
+    void deployment_fromBeforeEncryptionOfARetainedTenant_isReplacedByReplicasThatEncrypt() {
+        assertThat(run("1500390,PASSWORDS,SNAPSHOT,KUBECTL_APPLY:5226:3000,DELETE:6486:1000,SNAPSHOT:9002:8000,CHANGE_FEATURE:191:8000,DELETE:8552:60000,OLDER_OBJECT:9894:8000"))
+                .contains("aesgcm", "RECREATE Deployment acme from backup 0");
+    }
+
+    @Test
     void deploymentAndSecrets_fromBeforeEncryption_areReplacedByReplicasThatEncrypt() {
         assertThat(run("2,SHARED,DELETE,ENCRYPT:0:60000,OLDER_COPY:11760:0,OLDER_OBJECT:220:20000"))
                 .contains("ALL_SECRETS from backup 0", "UPDATE Deployment acme from backup 0");

@@ -5,9 +5,12 @@ import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionFile;
 import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Switches API servers to another encryption key in two rollouts. The first rollout lets every replica decrypt with the
@@ -34,7 +37,8 @@ public final class KeyRollout {
         boolean isLost = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
         Optional<EncryptionAtRest> now;
         try {
-            isLost |= config.isEmpty() && hasEncrypted(secrets);
+            // A template that does not encrypt is an older copy if the API servers have already begun to encrypt.
+            isLost |= config.flatMap(EncryptionFile::writing).isEmpty() && hasEncrypted(secrets);
             now = (isLost ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
@@ -57,13 +61,13 @@ public final class KeyRollout {
                 .orElse(tenant);
     }
 
-    /**
-     * Returns whether any config encrypts. Such a config is written only after the first rollout, so a template without
-     * a config is then an older copy of the Deployment, and must not turn encryption off for a rollout.
-     */
     private static boolean hasEncrypted(TenantSecrets secrets) {
-        return secrets.encryptionConfigs().stream()
-                .anyMatch(config -> EncryptionFile.writing(config).isPresent());
+        return secrets.latestConfigEncrypts()
+                || Stream.concat(secrets.clusterAuthority().stream(), secrets.recordCopies().stream())
+                        .flatMap(secret -> DataRecord.on(secret).stream())
+                        .max(Comparator.comparingLong(DataRecord::counter))
+                        .filter(DataRecord::encrypts)
+                        .isPresent();
     }
 
     /**

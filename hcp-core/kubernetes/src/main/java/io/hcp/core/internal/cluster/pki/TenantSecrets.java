@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.pki;
 
+import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.blueprint.EncryptionFile;
@@ -224,15 +225,13 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
         return text(names.files(Component.KUBE_APISERVER), ContainerFiles.key("config/" + EncryptionFile.NAME));
     }
 
-    /** Returns the latest encryption config, and those of all rollouts whose Secrets still exist. They contain keys. */
-    List<String> encryptionConfigs() {
-        String key = StartupFiles.key(Component.KUBE_APISERVER, "config/" + EncryptionFile.NAME);
-        return Stream.concat(
-                        latestEncryptionConfig().stream(),
-                        secrets.keySet().stream()
-                                .filter(name -> StartupFiles.isSecret(names, name))
-                                .flatMap(name -> text(name, key).stream()))
-                .toList();
+    /** Returns whether the encryption config that was written last encrypts new objects. False if it is damaged. */
+    public boolean latestConfigEncrypts() {
+        try {
+            return latestEncryptionConfig().flatMap(EncryptionFile::writing).isPresent();
+        } catch (InvalidSpecException e) {
+            return false;
+        }
     }
 
     private Optional<Location> location(String path) {

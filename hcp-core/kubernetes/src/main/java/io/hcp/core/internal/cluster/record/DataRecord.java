@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
  * @param version the newest Kubernetes version that has run and was not rolled back; empty if it is unknown
  * @param restores when each requested restore completed, by the key of its TenantOperation
  * @param lastRestore whether a restore is unfinished, and when the last one completed
+ * @param encrypts whether the API servers have begun to encrypt, which they do one rollout after they get a key
  */
 public record DataRecord(
         String tenantId,
@@ -32,7 +33,8 @@ public record DataRecord(
         KeyProgress keys,
         Optional<KubernetesVersion> version,
         Map<String, String> restores,
-        RestoreProgress lastRestore) {
+        RestoreProgress lastRestore,
+        boolean encrypts) {
     /** The annotation of the cluster CA's Secret that stores the record. That Secret lives as long as the data. */
     public static final String ANNOTATION = "hcp.io/data-record";
 
@@ -62,7 +64,8 @@ public record DataRecord(
                 keys.step() > 0 ? keys : KeyProgress.NONE,
                 Optional.empty(),
                 Map.of(),
-                RestoreProgress.NONE);
+                RestoreProgress.NONE,
+                false);
     }
 
     /** Reads the record from a Secret's annotation. Returns empty if it is missing or damaged. */
@@ -123,11 +126,11 @@ public record DataRecord(
     }
 
     public DataRecord withCounter(long changed) {
-        return new DataRecord(tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore);
+        return new DataRecord(tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore, encrypts);
     }
 
     public DataRecord withEncryption(EncryptionState changed) {
-        return new DataRecord(tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore);
+        return new DataRecord(tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore, encrypts);
     }
 
     /** Returns a copy with a fingerprint for each listed key. A known fingerprint is never replaced. */
@@ -138,27 +141,31 @@ public record DataRecord(
                     .or(() -> fingerprint.apply(key))
                     .ifPresent(value -> listed.put(key, value));
         }
-        return new DataRecord(tenantId, counter, encryption, listed, keys, version, restores, lastRestore);
+        return new DataRecord(tenantId, counter, encryption, listed, keys, version, restores, lastRestore, encrypts);
     }
 
     public DataRecord withKeys(KeyProgress changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore);
+        return new DataRecord(tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore, encrypts);
     }
 
     public DataRecord withVersion(KubernetesVersion changed) {
         return new DataRecord(
-                tenantId, counter, encryption, fingerprints, keys, Optional.of(changed), restores, lastRestore);
+                tenantId, counter, encryption, fingerprints, keys, Optional.of(changed), restores, lastRestore, encrypts);
     }
 
     /** Returns a copy that also lists these completed restores. */
     public DataRecord withRestores(Map<String, String> more) {
         Map<String, String> all = new TreeMap<>(more);
         all.putAll(restores);
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, all, lastRestore);
+        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, all, lastRestore, encrypts);
     }
 
     public DataRecord withLastRestore(RestoreProgress changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, changed);
+        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, changed, encrypts);
+    }
+
+    public DataRecord withEncrypts(boolean changed) {
+        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, lastRestore, changed);
     }
 
     /** Returns the record as JSON. */

@@ -30,6 +30,9 @@ public final class DataRecordText {
         tree.put("rotationStep", record.keys().step());
         tree.put("encryptionKeys", record.encryption().keys());
         tree.put("encryptedResources", record.encryption().resources());
+        if (record.encrypts()) {
+            tree.put("encrypts", true);
+        }
         tree.put("fingerprints", new TreeMap<>(record.fingerprints()));
         tree.put("restores", new TreeMap<>(record.restores()));
         record.lastRestore().unfinished().ifPresent(snapshot -> tree.put("restoring", snapshot));
@@ -55,7 +58,8 @@ public final class DataRecordText {
                             new KeyProgress((int) tree.number("rotation"), (int) tree.number("rotationStep")),
                             tree.text("version").map(KubernetesVersion::parse),
                             texts(tree, "restores"),
-                            new RestoreProgress(tree.text("restoring"), tree.instant("restoredAt"))));
+                            new RestoreProgress(tree.text("restoring"), tree.instant("restoredAt")),
+                            Boolean.TRUE.equals(tree.tree().get("encrypts"))));
         } catch (InvalidSpecException e) {
             return Optional.empty();
         }

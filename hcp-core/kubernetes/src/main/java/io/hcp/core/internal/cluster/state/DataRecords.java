@@ -101,6 +101,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                     KeyProgress present = KeyProgress.of(secrets.rotationText());
                     KeyProgress needed = neededKeys(known, secrets);
                     DataRecord next = known.withEncryption(state.encryption())
+                            .withEncrypts(encrypts(known, tenant, secrets))
                             .withLastRestore(known.lastRestore().following(tenant))
                             .withKeys(present.isAfter(needed) ? present : needed);
                     return RunningVersion.committed(tenant)
@@ -108,6 +109,12 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                             .map(next::withVersion)
                             .orElse(next);
                 });
+    }
+
+    /** Only the spec can turn encryption off. A config that does not encrypt may be an older copy. */
+    private static boolean encrypts(DataRecord known, TenantResource tenant, TenantSecrets secrets) {
+        return (known.encrypts() && tenant.object().object("spec", "kubernetes").containsKey("encryptionAtRest"))
+                || secrets.latestConfigEncrypts();
     }
 
     /**
