@@ -126,7 +126,8 @@ public record DataRecord(
     }
 
     public DataRecord withCounter(long changed) {
-        return new DataRecord(tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore, encrypts);
+        return new DataRecord(
+                tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore, encrypts);
     }
 
     public DataRecord withEncryption(EncryptionState changed) {
@@ -145,12 +146,21 @@ public record DataRecord(
     }
 
     public DataRecord withKeys(KeyProgress changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore, encrypts);
+        return new DataRecord(
+                tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore, encrypts);
     }
 
     public DataRecord withVersion(KubernetesVersion changed) {
         return new DataRecord(
-                tenantId, counter, encryption, fingerprints, keys, Optional.of(changed), restores, lastRestore, encrypts);
+                tenantId,
+                counter,
+                encryption,
+                fingerprints,
+                keys,
+                Optional.of(changed),
+                restores,
+                lastRestore,
+                encrypts);
     }
 
     /** Returns a copy that also lists these completed restores. */
@@ -165,7 +175,8 @@ public record DataRecord(
     }
 
     public DataRecord withEncrypts(boolean changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, lastRestore, changed);
+        return new DataRecord(
+                tenantId, counter, encryption, fingerprints, keys, version, restores, lastRestore, changed);
     }
 
     /** Returns the record as JSON. */
