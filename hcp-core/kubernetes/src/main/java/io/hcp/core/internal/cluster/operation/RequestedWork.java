@@ -185,6 +185,7 @@ record RequestedWork(
     private Map<String, Object> restore(Request request, Consumer<Operation> begun) {
         Optional<String> recorded = recordedEnd(request);
         if (recorded.isPresent()) {
+            noteDone(request, recorded.get()); // An earlier attempt may have written only one of the two records.
             return Map.of("endedAt", recorded.get());
         }
         boolean done = request.begun()
