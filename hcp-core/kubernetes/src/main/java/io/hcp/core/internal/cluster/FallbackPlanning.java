@@ -45,15 +45,12 @@ record FallbackPlanning(
     /** Plans with the last accepted spec, or with the stored one if only its version has to wait. */
     Optional<ClusterPlan> afterRefusal(HcpException refusal) {
         Optional<ClusterObject> valid = waitingForOperation();
-        Optional<ClusterPlan> planned = plan(
+        return plan(
                 tenant -> valid.filter(checked -> checked.generation() == tenant.generation())
                         .map(checked -> checked.object("spec"))
                         .or(() -> LastSpec.of(tenant)),
                 refusal,
                 UnaryOperator.identity());
-        // Request another reconcile, because this plan may remove the reason why the newer spec was rejected.
-        planned.ifPresent(any -> changes.add());
-        return planned;
     }
 
     /**
@@ -146,6 +143,8 @@ record FallbackPlanning(
             if (resource.useFallbackSpec(fallback, Finding.of(cause))) {
                 planned = planning.toFallbackSpec(adjust);
             }
+            // Request another reconcile, because the stored spec may work once this plan has run.
+            planned.ifPresent(any -> changes.add());
             return planned;
         } finally {
             if (planned.isEmpty()) {
