@@ -8,7 +8,7 @@ import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -38,7 +38,7 @@ public final class KeyRollout {
         Optional<EncryptionAtRest> now;
         try {
             // A template that does not encrypt is an older copy if the API servers have already begun to encrypt.
-            isLost |= config.flatMap(EncryptionFile::writing).isEmpty() && hasEncrypted(secrets);
+            isLost |= config.flatMap(EncryptionFile::writing).isEmpty() && hasEncrypted(desired, secrets);
             now = (isLost ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
@@ -61,11 +61,13 @@ public final class KeyRollout {
                 .orElse(tenant);
     }
 
-    private static boolean hasEncrypted(TenantSecrets secrets) {
+    private static boolean hasEncrypted(TenantControlPlane tenant, TenantSecrets secrets) {
+        List<Optional<DataRecord>> copies = Stream.concat(
+                        secrets.clusterAuthority().stream(), secrets.recordCopies().stream())
+                .map(DataRecord::on)
+                .toList();
         return secrets.latestConfigEncrypts()
-                || Stream.concat(secrets.clusterAuthority().stream(), secrets.recordCopies().stream())
-                        .flatMap(secret -> DataRecord.on(secret).stream())
-                        .max(Comparator.comparingLong(DataRecord::counter))
+                || DataRecord.newest(tenant.tenantId(), copies)
                         .filter(DataRecord::encrypts)
                         .isPresent();
     }
