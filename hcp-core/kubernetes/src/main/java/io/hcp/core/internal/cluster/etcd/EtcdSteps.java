@@ -19,6 +19,7 @@ import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.gateway.Lease;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** The steps that start, replace, add and recover the members of a tenant's own etcd. */
@@ -57,7 +58,7 @@ public record EtcdSteps(
                 throw new HcpException(
                         ErrorKind.TIMEOUT, set + " still exists after " + WorkloadWatch.LIMIT, "check its finalizers");
             }
-            starter.cache().delete(context.lease(), set);
+            starter.cache().deleteAll(context.lease(), Kind.STATEFUL_SET, Map.of());
             workloads.members().stream()
                     .filter(pod -> members.isSeeded(pod) && !pod.isReady())
                     .forEach(pod -> roller.deletePod(context.lease(), pod));

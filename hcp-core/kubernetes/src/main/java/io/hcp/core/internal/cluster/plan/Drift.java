@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.plan;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.Quantity;
 import io.hcp.core.internal.cluster.form.ShortList;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -37,6 +38,8 @@ public final class Drift {
      */
     private static final Set<String> WHOLE = Set.of("selector", "matchLabels", "nodeSelector");
 
+    private static final String HOLD = "spec.minReadySeconds";
+
     private static final int SHOWN_PATHS = 3;
 
     private final List<String> paths = new ArrayList<>();
@@ -51,7 +54,7 @@ public final class Drift {
     public static List<String> between(Map<String, Object> desired, Map<String, Object> live) {
         Drift drift = new Drift();
         drift.compareMaps("", desired, live);
-        drift.paths.addAll(RelinquishedFields.between(desired, live));
+        drift.findLeftovers(desired, live);
         return drift.paths;
     }
 
@@ -64,8 +67,22 @@ public final class Drift {
             Map<String, Object> desired, Map<String, Object> stored, Map<String, Object> live) {
         Drift drift = new Drift();
         drift.compareMaps("", AdmittedFields.of(desired, stored), live);
-        drift.paths.addAll(RelinquishedFields.between(desired, live));
+        drift.findLeftovers(desired, live);
         return drift.paths;
+    }
+
+    /** The hold of an upgrade counts even if a backup tool owns the field, because it would stall later rollouts. */
+    private void findLeftovers(Map<String, Object> desired, Map<String, Object> live) {
+        paths.addAll(RelinquishedFields.between(desired, live));
+        if (!paths.contains(HOLD) && isHeld(live) && !isHeld(desired)) {
+            paths.add(HOLD);
+        }
+    }
+
+    private static boolean isHeld(Map<String, Object> tree) {
+        return tree.get("spec") instanceof Map<?, ?> spec
+                && spec.get("minReadySeconds") instanceof Number seconds
+                && seconds.intValue() == DeploymentView.HOLD_SECONDS;
     }
 
     /**

@@ -74,7 +74,7 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
                 + " runs the controllers";
     }
 
-    /** Forces a new plan if another client replaces the pod template, because the counts then refer to other pods. */
+    /** Forces a new plan if the Deployment gets a template with another digest, whose pods it then counts. */
     private void await(StepContext context, DesiredObjects desired, Predicate<DeploymentView> done) {
         Optional<String> expected = digest(new DeploymentView(desired.deployment()).template());
         Predicate<DeploymentView> isReplaced =

@@ -9,7 +9,7 @@ public record DeploymentView(@Override ClusterObject object) implements Workload
      * The {@code minReadySeconds} that keeps a rollout from advancing. Kubernetes requires it to be less than
      * {@code progressDeadlineSeconds}, so it is just below the smallest deadline in use.
      */
-    private static final int HOLD_SECONDS = 599;
+    public static final int HOLD_SECONDS = 599;
 
     public long availableReplicas() {
         return object.number("status", "availableReplicas");

@@ -14,6 +14,7 @@ import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.certificates.PodsForeignSecretsTest;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.testbed.cluster.EncryptedPods;
 import io.hcp.testbed.cluster.RotatedPods;
@@ -107,6 +108,17 @@ class PodsVersionInSpecTest extends EncryptedPods {
         InMemoryPods.on(cluster).apply(NEW).awaitReady(LIMIT);
 
         assertThat(images()).isEqualTo(NEW_IMAGES);
+    }
+
+    @Test
+    void reconcile_backupToolOwnsTheHoldOfAnUpgrade_removesIt() {
+        create(OLD);
+        edit("Deployment acme", found -> new DeploymentView(found).held());
+
+        reconcile();
+
+        assertThat(object("Deployment acme").object("spec")).doesNotContainKey("minReadySeconds");
+        assertIsWhole();
     }
 
     @Test
