@@ -232,4 +232,12 @@ class FoundCombinationsTest {
                 .contains("request-4 1.37.2")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    void firstEncryptionKey_startupSecretIsDeletedWhileItIsShared_reachesEveryReplicaFirst() {
+        assertThat(
+                        run(
+                                "1500950,PASSWORDS,DELETE,CHANGE_FEATURE:4339:1000,KUBECTL_APPLY:8291:1000,KUBECTL_DELETE_OBJECT:3492:3000,RESTART_CONTAINER:6999:0"))
+                .contains("aesgcm", "RESTART_CONTAINER");
+    }
 }

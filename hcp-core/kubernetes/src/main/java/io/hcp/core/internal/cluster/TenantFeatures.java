@@ -142,7 +142,7 @@ final class TenantFeatures implements ManagedTenant {
                 b.renderer,
                 b.applier,
                 b.journal,
-                List.of(data, new ReplicaInvariants(b.cluster, b.names, b.cache, b.workloads)));
+                List.of(data, new ReplicaInvariants(b.cluster, b.names, b.cache, b.workloads, data.records())));
         EtcdSteps etcd = etcd(b, connections);
         var space = new EtcdSpaceMonitor(b.time, b.resource, b.workloads, b.journal, connections, b.cache.newValue());
         var members = new MemberReadiness(b.resource, b.cache, b.workloads, b.status);

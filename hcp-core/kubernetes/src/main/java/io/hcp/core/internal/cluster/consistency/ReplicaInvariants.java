@@ -10,9 +10,11 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.Drift;
+import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.KmsContainer;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.state.DataRecords;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.SecretOwners;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
@@ -32,7 +34,8 @@ import java.util.TreeSet;
  * Checks each new pod template of the replicas before it is written. The planners should never ask for one that fails
  * here. So these checks read the rendered objects, and share no logic with the planners.
  */
-public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectCache cache, TenantWorkloads workloads)
+public record ReplicaInvariants(
+        UnderCluster cluster, TenantNames names, ObjectCache cache, TenantWorkloads workloads, DataRecords records)
         implements WriteGuard {
     private static final String CONFIG = ContainerFiles.key("config/" + EncryptionFile.NAME);
 
@@ -100,12 +103,13 @@ public record ReplicaInvariants(UnderCluster cluster, TenantNames names, ObjectC
                         context.spec().kubernetes().encryptionAtRest(), resource -> mayEncrypt(live, resource))));
     }
 
-    /** Also true if the template's config is lost. */
+    /** Also true if the template's config is lost, unless the data record says that no API server encrypts yet. */
     private boolean mayEncrypt(PodView template, String resource) {
         return cache.secrets()
                 .encryptionConfig(template)
                 .map(config -> new ReplicaEncryption(config).encrypts(resource))
-                .orElseGet(() -> template.mentions(EncryptionFile.NAME));
+                .orElseGet(() -> template.mentions(EncryptionFile.NAME)
+                        && records.newest().map(DataRecord::encrypts).orElse(true));
     }
 
     private void refuse(Optional<String> problem) {

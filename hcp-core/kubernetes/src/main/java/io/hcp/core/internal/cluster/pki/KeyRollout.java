@@ -8,7 +8,6 @@ import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,7 +42,9 @@ public final class KeyRollout {
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
         }
-        if (isLost && now.filter(writer -> canStandIn(writer, next.get(), keys)).isEmpty()) {
+        if (isLost
+                && !now.map(writer -> canStandIn(writer, next.get(), keys))
+                        .orElseGet(() -> isInFirstRollout(desired, secrets))) {
             return Optional.empty();
         }
         return EncryptionFile.isSame(now, next)
@@ -61,15 +62,24 @@ public final class KeyRollout {
                 .orElse(tenant);
     }
 
+    /** Returns whether the API servers are getting their first key, and none has encrypted with it yet. */
+    private static boolean isInFirstRollout(TenantControlPlane tenant, TenantSecrets secrets) {
+        return secrets.latestEncryptionConfig().isPresent()
+                && record(tenant, secrets).isPresent()
+                && !hasEncrypted(tenant, secrets);
+    }
+
     private static boolean hasEncrypted(TenantControlPlane tenant, TenantSecrets secrets) {
-        List<Optional<DataRecord>> copies = Stream.concat(
-                        secrets.clusterAuthority().stream(), secrets.recordCopies().stream())
-                .map(DataRecord::on)
-                .toList();
         return secrets.latestConfigEncrypts()
-                || DataRecord.newest(tenant.tenantId(), copies)
-                        .filter(DataRecord::encrypts)
-                        .isPresent();
+                || record(tenant, secrets).filter(DataRecord::encrypts).isPresent();
+    }
+
+    private static Optional<DataRecord> record(TenantControlPlane tenant, TenantSecrets secrets) {
+        return DataRecord.newest(
+                tenant.tenantId(),
+                Stream.concat(secrets.clusterAuthority().stream(), secrets.recordCopies().stream())
+                        .map(DataRecord::on)
+                        .toList());
     }
 
     /**
