@@ -1,13 +1,14 @@
 ---
 outcome: "FAILED"
-commit: "8f761f5c"
-inputs: "6d138036dd67f68c"
-date: "2026-12-28"
+commit: "92ca00f1"
+inputs: "9c8e237cb20f6c47"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 1909
+seconds: 2112
 figures:
-- "2243 random histories ran in 30 minutes, and violated 2 invariants"
+- "1297 random histories ran in 30 minutes, and violated 5 invariants"
 problems:
-- "Failed: `histories_random_keepTheInvariants`: Expecting empty but was: [\"the tenant\
-  \ does not converge (Secret acme.generations is missing or outdated)\", \"the tenant\
-  \ does not converge (the upgrade to )\"]"
+- "Failed: `histories_random_keepTheInvariants`: Expecting empty but was: [\"a replica\
+  \ cannot read an acknowledged object\", \"the tenant does not converge (step await\
+  \ rollout)\", \"the tenant does not converge (step await rollout / objects may be\
+  \ stored..."
