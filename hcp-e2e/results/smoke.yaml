@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "b4f67779"
-inputs: "65f3eec4f0da4c74"
-date: "2026-12-28"
+commit: "31071884"
+inputs: "352d4c5c5317c699"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 393
+seconds: 668
 figures:
-- "during the rollout, 0 of 842 requests failed on new connections and 0 of 842 on\
-  \ long-lived ones (1 declined and sent again)"
-- "all 86 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 782 requests failed on new connections and 0 of 782 on\
+  \ long-lived ones (2 declined and sent again)"
+- "all 80 acknowledged writes were stored and reached all watches"
 problems: []
