@@ -9,6 +9,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.fake.Crashed;
 import io.hcp.testbed.fake.FakeUnderCluster;
@@ -143,6 +144,33 @@ class PodsEncryptionTest {
                         .containsSubsequence("share encryption key", "roll control plane", "await rollout"));
         apply(SECRETBOX);
         assertAllWrite("secretbox-1");
+    }
+
+    @Test
+    @Tag("data-safety")
+    void apply_encryptionSwitchedOnBesideAnEarlierTenantsRecord_everyReplicaCanDecrypt() {
+        apply(PLAIN);
+        world.applyAsOther(recordOfAnEarlierTenant());
+
+        apply(SECRETBOX);
+
+        assertAllWrite("secretbox-1");
+    }
+
+    /** Returns the record Secret of an encrypted tenant with the same name and another id, as a backup has it. */
+    private static ClusterObject recordOfAnEarlierTenant() {
+        UnderWorld earlier = new UnderWorld();
+        try (HostedControlPlanes hcp = InMemoryPods.on(earlier.open())) {
+            hcp.apply(PLAIN.withTenantId("t234bcdfghjkmnpr")).awaitReady(LIMIT);
+            hcp.apply(SECRETBOX.withTenantId("t234bcdfghjkmnpr")).awaitReady(LIMIT);
+        }
+        ClusterObject copy = earlier.objects().values().stream()
+                .filter(object -> object.id().startsWith("Secret acme.record-"))
+                .findFirst()
+                .orElseThrow();
+        return ClusterObject.named(Kind.SECRET, "tenants", copy.name())
+                .with(copy.object("metadata", "labels"), "metadata", "labels")
+                .with(copy.object("metadata", "annotations"), "metadata", "annotations");
     }
 
     @Test
