@@ -2,14 +2,18 @@ package io.hcp.core.internal.cluster.operation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.cluster.RequestedPods;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +94,12 @@ class PodsRequestsAgainTest extends RequestedPods {
         assertRefused();
     }
 
+    private static boolean listsARestore(ClusterObject secret) {
+        return DataRecord.on(secret)
+                .filter(record -> !record.restores().isEmpty())
+                .isPresent();
+    }
+
     private void overwrite(ClusterObject backup) {
         ClusterObject present = object(backup.id()).orElseThrow();
         try (FakeUnderCluster cluster = world.open();
@@ -144,6 +154,28 @@ class PodsRequestsAgainTest extends RequestedPods {
 
     @Test
     void restore_tenantAndOperationAreSyncedAgainAfterRetain_doesNotRunAgain() {
+        assertRestoresOnceDespiteRetain();
+    }
+
+    /** The first attempt records the completion only in the custom resource, which is then deleted. */
+    @Test
+    void restore_interruptedBetweenItsRecordsAndSyncedAgainAfterRetain_doesNotRunAgain() {
+        AtomicBoolean interrupted = new AtomicBoolean();
+        world.admit(
+                written -> {
+                    if (listsARestore(written) && !interrupted.getAndSet(true)) {
+                        throw new HcpException(ErrorKind.TIMEOUT, "the API server did not answer", "try again");
+                    }
+                    return written;
+                },
+                false);
+
+        assertRestoresOnceDespiteRetain();
+
+        assertThat(interrupted).isTrue();
+    }
+
+    private void assertRestoresOnceDespiteRetain() {
         ClusterObject tenant = description("acme")
                 .with("t234bcdfghjkmnpq", "spec", "tenantId")
                 .with("Retain", "spec", "lifecycle", "deletionPolicy");
