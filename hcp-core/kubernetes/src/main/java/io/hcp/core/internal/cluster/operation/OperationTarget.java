@@ -10,6 +10,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.request.Request;
@@ -109,10 +110,24 @@ record OperationTarget(UnderCluster cluster, Lease lease) {
      */
     Optional<String> completedAt(Request request) {
         TenantNames names = new TenantNames(cluster.namespace(), request.tenant());
+        Optional<String> tenantId = confirmedTenantId(request);
         return cluster.objects().list(Kind.SECRET, names.labels()).stream()
                 .flatMap(secret -> DataRecord.on(secret).stream())
+                .filter(record -> tenantId.map(record.tenantId()::equals).orElse(true))
                 .flatMap(record -> Stream.ofNullable(record.restores().get(DoneOperations.key(request))))
                 .findFirst();
+    }
+
+    /**
+     * Returns the tenant's id if its custom resource and its CA's Secret agree on it. Only then is a record with
+     * another id known to be left over from an earlier tenant of the same name.
+     */
+    private Optional<String> confirmedTenantId(Request request) {
+        Optional<String> ofCa = caSecret(request).flatMap(DataRecord::on).map(DataRecord::tenantId);
+        return cluster.objects()
+                .get(Kind.TENANT, request.tenant())
+                .flatMap(AssignedFields::tenantId)
+                .filter(id -> ofCa.equals(Optional.of(id)));
     }
 
     void recordCompletion(Request request, String end) {

@@ -94,6 +94,36 @@ class PodsRequestsAgainTest extends RequestedPods {
         assertRefused();
     }
 
+    @Test
+    void restore_recordSecretOfAnEarlierTenantIsLeft_runs() {
+        begin(description("acme").with("Delete", "spec", "lifecycle", "deletionPolicy"));
+        askForSnapshot("before");
+        pass(Duration.ofSeconds(10));
+        askForRestore("back", "before");
+        pass(Duration.ofMinutes(1));
+        ClusterObject leftOver = world.objects().values().stream()
+                .filter(object -> object.id().startsWith("Secret acme.record-") && listsARestore(object))
+                .findFirst()
+                .orElseThrow();
+        List.of("TenantOperation back", "TenantSnapshot before", "TenantControlPlane acme")
+                .forEach(world::destroy);
+        awaitDeletion();
+        bringBack(leftOver, true);
+        world.applyAsOther(description("acme").with("t234bcdfghjkmnpq", "spec", "tenantId"));
+        pass(Duration.ofMinutes(1));
+        put("successor");
+        askForSnapshot("before");
+        pass(Duration.ofSeconds(10));
+        put("two");
+        assertThat(object(leftOver.id())).isPresent();
+
+        askForRestore("back", "before");
+        pass(Duration.ofMinutes(1));
+
+        assertThat(status("TenantOperation back", "message")).isEmpty();
+        assertThat(stored()).containsExactly("successor");
+    }
+
     private static boolean listsARestore(ClusterObject secret) {
         return DataRecord.on(secret)
                 .filter(record -> !record.restores().isEmpty())
