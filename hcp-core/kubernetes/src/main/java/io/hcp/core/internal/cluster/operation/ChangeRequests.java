@@ -151,6 +151,8 @@ public record ChangeRequests(
 
     private Optional<String> upgrade(Request request, Lease lease) {
         TenantUpgrade tenant = upgrades.apply(request.tenant());
+        StartedUpgrades started = new StartedUpgrades(cluster, time, lease);
+        started.record(request); // An earlier attempt may have been interrupted after it started the upgrade.
         Optional<String> id = request.object().uid();
         Optional<TenantUpgrade.Progress> progress = tenant.progress();
         Optional<TenantUpgrade.Progress> running =
@@ -189,7 +191,7 @@ public record ChangeRequests(
                     "create a TenantOperation with a different name if you still need it");
         }
         // Throw now if there is no upgrade path to the version, instead of when the maintenance window opens.
-        UpgradePath.of(present.kubernetesVersion(), upgrade);
+        started.requireNoRetry(request, UpgradePath.of(present.kubernetesVersion(), upgrade));
         Instant now = cluster.serverTime(time.instant());
         Instant opening = MaintenanceTimes.next(present, now);
         // Wait for the maintenance window only if the pre-upgrade snapshot does not exist yet. Otherwise that snapshot
@@ -204,6 +206,7 @@ public record ChangeRequests(
             return Optional.of(previous.get().object().id() + " has yet to report the end of its upgrade");
         }
         tenant.start(upgrade, id, () -> hasSnapshot(request, lease));
+        started.record(request);
         return Optional.of("the preflight checks passed"
                 + findSnapshot(request)
                         .map(Request::new)

@@ -13,7 +13,8 @@ import java.util.stream.Collectors;
 
 /**
  * Records completed TenantOperations in an annotation on the tenant's custom resource. This prevents a second execution
- * when a backup tool or GitOps recreates a TenantOperation without its status. No I/O.
+ * when a backup tool or GitOps recreates a TenantOperation without its status. An upgrade is recorded as soon as the
+ * tenant has accepted it. No I/O.
  */
 final class DoneOperations {
     /** The annotation that lists the operations as {@code key=time} entries, oldest first. */
@@ -77,7 +78,8 @@ final class DoneOperations {
 
     /**
      * Returns the key that identifies a TenantOperation in the annotation. The key is a hash of the name and of the
-     * requested restore or rotation, so reusing a name for a different request counts as a different operation.
+     * requested restore, rotation or upgrade, so reusing a name for a different request counts as a different
+     * operation.
      */
     static String key(Request operation) {
         String asked = operation.object().name()
@@ -86,6 +88,10 @@ final class DoneOperations {
         Map<String, Object> rotate = operation.object().object("spec", "rotate");
         if (!rotate.isEmpty()) {
             asked += "\n" + new TreeMap<>(rotate);
+        }
+        Map<String, Object> upgrade = operation.object().object("spec", "upgrade");
+        if (!upgrade.isEmpty()) {
+            asked += "\n" + new TreeMap<>(upgrade);
         }
         return UUID.nameUUIDFromBytes(asked.getBytes(StandardCharsets.UTF_8)).toString();
     }
