@@ -7,10 +7,12 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.cluster.RequestedPods;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -122,6 +124,25 @@ class PodsRequestsAgainTest extends RequestedPods {
 
         assertThat(status("TenantOperation back", "message")).isEmpty();
         assertThat(stored()).containsExactly("successor");
+    }
+
+    /** The copy is of an operation that never finished. A later one with the same name and spec has done its work. */
+    @Test
+    void restore_earlierOperationComesBackAsRunning_isDoneAndKeepsTheData() {
+        Instant start = world.time().instant();
+        ClusterObject later = restored();
+        world.destroy(later.id());
+        askForRestore("back", "before");
+        try (FakeUnderCluster cluster = world.open();
+                Lease lease = cluster.acquire("backup")) {
+            Request copy = new Request(object(later.id()).orElseThrow());
+            cluster.objects().replaceStatus(lease, copy.begun(start));
+        }
+        pass(Duration.ofMinutes(1));
+
+        assertThat(status(later.id(), "phase")).isEqualTo("Done");
+        assertThat(later.text("status", "endedAt")).contains(status(later.id(), "endedAt"));
+        assertThat(stored()).containsExactly("one", "two");
     }
 
     private static boolean listsARestore(ClusterObject secret) {
