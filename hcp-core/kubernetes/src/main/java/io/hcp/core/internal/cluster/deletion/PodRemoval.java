@@ -64,7 +64,7 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
         }
         // Cache the other pods, so that the step that stops etcd does not have to list them.
         pods.stream().filter(pod -> !replicas.contains(pod)).forEach(cache::put);
-        awaitEnd(lease, replicas, Kind.DEPLOYMENT);
+        awaitEnd(lease, replicas);
         return "no replica is left";
     }
     /** Stops etcd gracefully, and waits for all pods. */
@@ -87,10 +87,10 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
     }
 
     private void awaitAll(Lease lease) {
-        awaitEnd(lease, cache.all(Kind.POD), Kind.STATEFUL_SET);
+        awaitEnd(lease, cache.all(Kind.POD));
         for (List<ClusterObject> left = pods(); !left.isEmpty(); left = pods()) {
             // Also wait for pods that were created at the last moment, or that were not in the cache.
-            awaitEnd(lease, left, Kind.STATEFUL_SET);
+            awaitEnd(lease, left);
         }
     }
 
@@ -98,10 +98,10 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
         return objects.listMetadata(Kind.POD, names.labels());
     }
     /**
-     * Waits until the pods are gone. If a pod takes long, deletes the pod and the workloads again, because the pod may
+     * Waits until the pods are gone. If a pod takes long, deletes the pod and its workload again, because the pod may
      * have been orphaned or its workload may have been recreated.
      */
-    private void awaitEnd(Lease lease, List<ClusterObject> pods, Kind workloads) {
+    private void awaitEnd(Lease lease, List<ClusterObject> pods) {
         long deadline = time.nanoTime() + LIMIT.toNanos();
         Backoff patience = new Backoff(time, DELETE_AGAIN_AFTER, LIMIT);
         for (ClusterObject pod : pods) {
@@ -112,7 +112,7 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
                             "pod %s did not terminate within %s".formatted(pod.name(), LIMIT),
                             "check its node; if the node is permanently gone, force-delete the pod");
                 }
-                cache.deleteAll(lease, workloads, Map.of());
+                cache.deleteAll(lease, new PodView(pod).isMember() ? Kind.STATEFUL_SET : Kind.DEPLOYMENT, Map.of());
                 objects.delete(lease, pod);
                 // Wait longer each time, because pods terminate slowly when many tenants are deleted at once.
                 patience.advance();
