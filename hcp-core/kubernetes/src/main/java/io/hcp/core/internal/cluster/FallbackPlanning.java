@@ -90,7 +90,7 @@ record FallbackPlanning(
             return Optional.empty();
         }
         try {
-            Optional<ClusterPlan> planned = isRevoking()
+            Optional<ClusterPlan> planned = RotationText.isRevoking(reader.cache().secrets())
                     ? plan(FallbackPlanning::withLastReadyPods, failure, requested -> endingWith(failure, requested))
                     : Optional.empty();
             planned.ifPresent(work -> journal.executing(work.plan().wanted()));
@@ -99,12 +99,6 @@ record FallbackPlanning(
             failure.addSuppressed(e);
             return Optional.empty();
         }
-    }
-
-    private boolean isRevoking() {
-        return RotationText.of(reader.cache().secrets())
-                .filter(RotationState::isRevoking)
-                .isPresent();
     }
 
     /** Returns empty while replicas of a new version are being checked, and if the two specs do not fit together. */

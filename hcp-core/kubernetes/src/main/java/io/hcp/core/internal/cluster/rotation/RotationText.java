@@ -94,6 +94,12 @@ public final class RotationText {
     public static Optional<RotationState> of(TenantSecrets secrets) {
         return secrets.rotationText().flatMap(RotationText::read);
     }
+
+    /** Returns whether a revocation has work left and is not paused. */
+    public static boolean isRevoking(TenantSecrets secrets) {
+        return of(secrets).filter(RotationState::isRevoking).isPresent();
+    }
+
     /** Returns the rotation state that is stored among a snapshot's key files, if any. */
     public static Optional<RotationState> of(KeyFiles files) {
         return Optional.ofNullable(files.generations().get(TenantSecrets.ROTATION))

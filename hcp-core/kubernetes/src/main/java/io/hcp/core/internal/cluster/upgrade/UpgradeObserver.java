@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.upgrade;
 
+import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
@@ -141,7 +142,7 @@ public record UpgradeObserver(
      */
     private Optional<PendingUpgrade> requested(
             PlanKind kind, TenantControlPlane spec, StoredTenant stored, UpgradeState state) {
-        if (kind != PlanKind.APPLY && resource.refusal().isEmpty() && !UpgradePlanner.isRevoking(stored)) {
+        if (kind != PlanKind.APPLY && resource.refusal().isEmpty() && !RotationText.isRevoking(stored.secrets())) {
             return Optional.of(PendingUpgrade.recorded(state));
         }
         TenantControlPlane present = stored.resource().orElseThrow().spec();

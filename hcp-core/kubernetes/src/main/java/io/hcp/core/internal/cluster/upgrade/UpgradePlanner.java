@@ -33,7 +33,7 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
                             "the upgrade to " + state.next() + " has failed: "
                                     + state.problem().orElseThrow()),
                     plan -> planEndOfRollback(plan, state),
-                    isRevoking(stored) ? Position.LAST : Position.WHEN_READY,
+                    RotationText.isRevoking(stored.secrets()) ? Position.LAST : Position.WHEN_READY,
                     blockers);
         }
         if (needsRepair(blockers) || (position == Position.LAST && !blockers.isEmpty())) {
@@ -63,18 +63,12 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
                 .isPresent();
     }
 
-    static boolean isRevoking(StoredTenant stored) {
-        return RotationText.of(stored.secrets())
-                .filter(RotationState::isRevoking)
-                .isPresent();
-    }
-
     private static Position position(UpgradeState state, StoredTenant stored, List<Obstacle> blockers) {
         boolean hasNewReplicas = stored.record()
                 .flatMap(TenantRecord::servedVersion)
                 .filter(served -> served.compareTo(state.reached()) > 0)
                 .isPresent();
-        if ((isRevoking(stored) || needsRepair(blockers)) && !hasNewReplicas) {
+        if ((RotationText.isRevoking(stored.secrets()) || needsRepair(blockers)) && !hasNewReplicas) {
             return Position.LAST;
         }
         boolean runs = stored.deployment().isPresent()
