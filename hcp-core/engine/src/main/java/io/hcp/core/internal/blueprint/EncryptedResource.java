@@ -1,5 +1,7 @@
 package io.hcp.core.internal.blueprint;
 
+import java.util.stream.Stream;
+import java.util.List;
 import java.util.Collection;
 
 /**
@@ -30,7 +32,17 @@ public record EncryptedResource(String resource, String group) {
         return everything || equals(other) || (resource.equals(ANY) && group.equals(other.group));
     }
 
-    static boolean isCovered(String resource, Collection<String> by) {
+    /** Returns whether one of the entries equals or includes the resource. */
+    public static boolean isCovered(String resource, Collection<String> by) {
         return by.stream().anyMatch(wide -> of(wide).covers(of(resource)));
+    }
+
+    /** Returns the entries of either list that the other one covers. */
+    public static List<String> common(Collection<String> one, Collection<String> other) {
+        return Stream.concat(
+                        one.stream().filter(resource -> isCovered(resource, other)),
+                        other.stream().filter(resource -> isCovered(resource, one)))
+                .distinct()
+                .toList();
     }
 }

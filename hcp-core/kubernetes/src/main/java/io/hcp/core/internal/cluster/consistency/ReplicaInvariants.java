@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.consistency;
 
+import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Component;
@@ -103,13 +104,14 @@ public record ReplicaInvariants(
                         context.spec().kubernetes().encryptionAtRest(), resource -> mayEncrypt(live, resource))));
     }
 
-    /** Also true if the template's config is lost, unless the data record says that no API server encrypts yet. */
+    /** The template may be an older copy, so the data record counts too. True if neither has the answer. */
     private boolean mayEncrypt(PodView template, String resource) {
-        return cache.secrets()
-                .encryptionConfig(template)
-                .map(config -> new ReplicaEncryption(config).encrypts(resource))
-                .orElseGet(() -> template.mentions(EncryptionFile.NAME)
-                        && records.newest().map(DataRecord::encrypts).orElse(true));
+        Optional<DataRecord> record = records.newest();
+        return record.filter(found -> EncryptedResource.isCovered(resource, found.encrypting())).isPresent()
+                || cache.secrets()
+                        .encryptionConfig(template)
+                        .map(config -> new ReplicaEncryption(config).encrypts(resource))
+                        .orElseGet(() -> template.mentions(EncryptionFile.NAME) && record.isEmpty());
     }
 
     private void refuse(Optional<String> problem) {

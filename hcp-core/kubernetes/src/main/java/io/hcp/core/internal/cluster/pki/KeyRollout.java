@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster.pki;
 
+import java.util.List;
+import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
@@ -32,19 +34,28 @@ public final class KeyRollout {
         if (next.isEmpty() || live.isEmpty()) {
             return Optional.empty();
         }
+        List<String> resources = EncryptionState.resourcesOf(next.get());
+        Optional<DataRecord> record = record(desired, secrets);
+        List<String> begun = EncryptedResource.common(
+                resources,
+                Stream.concat(
+                                secrets.latestEncryptedResources().stream(),
+                                record.stream().flatMap(found -> found.encrypting().stream()))
+                        .toList());
         Optional<String> config = secrets.encryptionConfig(live.get());
         boolean isLost = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
         Optional<EncryptionAtRest> now;
         try {
-            // A template that does not encrypt is an older copy if the API servers have already begun to encrypt.
-            isLost |= config.flatMap(EncryptionFile::writing).isEmpty() && hasEncrypted(desired, secrets);
+            // A template is an older copy if it leaves out a resource that the API servers have begun to encrypt.
+            isLost |= !encryptsAll(config.flatMap(EncryptionFile::writing), begun);
             now = (isLost ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
         }
+        // Without a data record, any of the resources may be encrypted already.
         if (isLost
-                && !now.map(writer -> canStandIn(writer, next.get(), keys))
-                        .orElseGet(() -> isInFirstRollout(desired, secrets))) {
+                && (secrets.latestEncryptionConfig().isEmpty()
+                        || !canStandIn(now, record.isPresent() ? begun : resources, keys))) {
             return Optional.empty();
         }
         return EncryptionFile.isSame(now, next)
@@ -62,18 +73,6 @@ public final class KeyRollout {
                 .orElse(tenant);
     }
 
-    /** Returns whether the API servers are getting their first key, and none has encrypted with it yet. */
-    private static boolean isInFirstRollout(TenantControlPlane tenant, TenantSecrets secrets) {
-        return secrets.latestEncryptionConfig().isPresent()
-                && record(tenant, secrets).isPresent()
-                && !hasEncrypted(tenant, secrets);
-    }
-
-    private static boolean hasEncrypted(TenantControlPlane tenant, TenantSecrets secrets) {
-        return secrets.latestConfigEncrypts()
-                || record(tenant, secrets).filter(DataRecord::encrypts).isPresent();
-    }
-
     private static Optional<DataRecord> record(TenantControlPlane tenant, TenantSecrets secrets) {
         return DataRecord.newest(
                 tenant.tenantId(),
@@ -84,10 +83,14 @@ public final class KeyRollout {
 
     /**
      * The other copy of a lost config may come from a backup. So it counts only if its key is still in use, and it
-     * leaves no resource unencrypted.
+     * encrypts all of these resources.
      */
-    private static boolean canStandIn(EncryptionAtRest writer, EncryptionAtRest desired, EncryptionState keys) {
-        return keys.keys().contains(keys.keyFor(writer))
-                && EncryptionState.resourcesOf(writer).containsAll(EncryptionState.resourcesOf(desired));
+    private static boolean canStandIn(Optional<EncryptionAtRest> writer, List<String> resources, EncryptionState keys) {
+        return writer.stream().map(keys::keyFor).allMatch(keys.keys()::contains) && encryptsAll(writer, resources);
+    }
+
+    private static boolean encryptsAll(Optional<EncryptionAtRest> writer, List<String> resources) {
+        List<String> encrypted = writer.map(EncryptionState::resourcesOf).orElse(List.of());
+        return resources.stream().allMatch(resource -> EncryptedResource.isCovered(resource, encrypted));
     }
 }

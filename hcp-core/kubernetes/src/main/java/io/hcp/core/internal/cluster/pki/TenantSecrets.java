@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.pki;
 
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
@@ -225,12 +226,15 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
         return text(names.files(Component.KUBE_APISERVER), ContainerFiles.key("config/" + EncryptionFile.NAME));
     }
 
-    /** Returns whether the encryption config that was written last encrypts new objects. False if it is damaged. */
-    public boolean latestConfigEncrypts() {
+    /** Returns the resources that the encryption config that was written last encrypts; none if it is damaged. */
+    public List<String> latestEncryptedResources() {
         try {
-            return latestEncryptionConfig().flatMap(EncryptionFile::writing).isPresent();
+            return latestEncryptionConfig()
+                    .flatMap(EncryptionFile::writing)
+                    .map(EncryptionState::resourcesOf)
+                    .orElse(List.of());
         } catch (InvalidSpecException e) {
-            return false;
+            return List.of();
         }
     }
 

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
  * @param version the newest Kubernetes version that has run and was not rolled back; empty if it is unknown
  * @param restores when each requested restore completed, by the key of its TenantOperation
  * @param lastRestore whether a restore is unfinished, and when the last one completed
- * @param encrypts whether the API servers have begun to encrypt, which they do one rollout after they get a key
+ * @param encrypting the resources that the API servers have begun to encrypt, which they do one rollout after they get
+ *     the key for them
  */
 public record DataRecord(
         String tenantId,
@@ -34,7 +35,7 @@ public record DataRecord(
         Optional<KubernetesVersion> version,
         Map<String, String> restores,
         RestoreProgress lastRestore,
-        boolean encrypts) {
+        List<String> encrypting) {
     /** The annotation of the cluster CA's Secret that stores the record. That Secret lives as long as the data. */
     public static final String ANNOTATION = "hcp.io/data-record";
 
@@ -46,6 +47,7 @@ public record DataRecord(
 
     public DataRecord {
         fingerprints = Map.copyOf(fingerprints);
+        encrypting = encrypting.stream().distinct().sorted().toList();
         restores = restores.entrySet().stream()
                 .sorted(Map.Entry.<String, String>comparingByValue()
                         .thenComparing(Map.Entry::getKey)
@@ -65,7 +67,7 @@ public record DataRecord(
                 Optional.empty(),
                 Map.of(),
                 RestoreProgress.NONE,
-                false);
+                List.of());
     }
 
     /** Reads the record from a Secret's annotation. Returns empty if it is missing or damaged. */
@@ -127,11 +129,11 @@ public record DataRecord(
 
     public DataRecord withCounter(long changed) {
         return new DataRecord(
-                tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore, encrypts);
+                tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore, encrypting);
     }
 
     public DataRecord withEncryption(EncryptionState changed) {
-        return new DataRecord(tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore, encrypts);
+        return new DataRecord(tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore, encrypting);
     }
 
     /** Returns a copy with a fingerprint for each listed key. A known fingerprint is never replaced. */
@@ -142,12 +144,12 @@ public record DataRecord(
                     .or(() -> fingerprint.apply(key))
                     .ifPresent(value -> listed.put(key, value));
         }
-        return new DataRecord(tenantId, counter, encryption, listed, keys, version, restores, lastRestore, encrypts);
+        return new DataRecord(tenantId, counter, encryption, listed, keys, version, restores, lastRestore, encrypting);
     }
 
     public DataRecord withKeys(KeyProgress changed) {
         return new DataRecord(
-                tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore, encrypts);
+                tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore, encrypting);
     }
 
     public DataRecord withVersion(KubernetesVersion changed) {
@@ -160,21 +162,21 @@ public record DataRecord(
                 Optional.of(changed),
                 restores,
                 lastRestore,
-                encrypts);
+                encrypting);
     }
 
     /** Returns a copy that also lists these completed restores. */
     public DataRecord withRestores(Map<String, String> more) {
         Map<String, String> all = new TreeMap<>(more);
         all.putAll(restores);
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, all, lastRestore, encrypts);
+        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, all, lastRestore, encrypting);
     }
 
     public DataRecord withLastRestore(RestoreProgress changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, changed, encrypts);
+        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, changed, encrypting);
     }
 
-    public DataRecord withEncrypts(boolean changed) {
+    public DataRecord withEncrypting(List<String> changed) {
         return new DataRecord(
                 tenantId, counter, encryption, fingerprints, keys, version, restores, lastRestore, changed);
     }

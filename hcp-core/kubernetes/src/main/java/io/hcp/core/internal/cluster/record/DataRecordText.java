@@ -30,8 +30,8 @@ public final class DataRecordText {
         tree.put("rotationStep", record.keys().step());
         tree.put("encryptionKeys", record.encryption().keys());
         tree.put("encryptedResources", record.encryption().resources());
-        if (record.encrypts()) {
-            tree.put("encrypts", true);
+        if (!record.encrypting().isEmpty()) {
+            tree.put("encrypting", record.encrypting());
         }
         tree.put("fingerprints", new TreeMap<>(record.fingerprints()));
         tree.put("restores", new TreeMap<>(record.restores()));
@@ -59,7 +59,7 @@ public final class DataRecordText {
                             tree.text("version").map(KubernetesVersion::parse),
                             texts(tree, "restores"),
                             new RestoreProgress(tree.text("restoring"), tree.instant("restoredAt")),
-                            Boolean.TRUE.equals(tree.tree().get("encrypts"))));
+                            tree.texts("encrypting")));
         } catch (InvalidSpecException e) {
             return Optional.empty();
         }

@@ -1,5 +1,9 @@
 package io.hcp.core.internal.cluster.state;
 
+import java.util.stream.Stream;
+import java.util.List;
+import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
@@ -101,7 +105,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                     KeyProgress present = KeyProgress.of(secrets.rotationText());
                     KeyProgress needed = neededKeys(known, secrets);
                     DataRecord next = known.withEncryption(state.encryption())
-                            .withEncrypts(encrypts(known, tenant, secrets))
+                            .withEncrypting(encrypting(known, tenant, secrets))
                             .withLastRestore(known.lastRestore().following(tenant))
                             .withKeys(present.isAfter(needed) ? present : needed);
                     return RunningVersion.committed(tenant)
@@ -112,9 +116,15 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
     }
 
     /** Only the spec can turn encryption off. A config that does not encrypt may be an older copy. */
-    private static boolean encrypts(DataRecord known, TenantResource tenant, TenantSecrets secrets) {
-        return (known.encrypts() && tenant.object().object("spec", "kubernetes").containsKey("encryptionAtRest"))
-                || secrets.latestConfigEncrypts();
+    private static List<String> encrypting(DataRecord known, TenantResource tenant, TenantSecrets secrets) {
+        List<String> kept = tenant.recordIfIntact()
+                .map(record -> record.spec()
+                        .kubernetes()
+                        .encryptionAtRest()
+                        .map(desired -> EncryptedResource.common(known.encrypting(), EncryptionState.resourcesOf(desired)))
+                        .orElse(List.of()))
+                .orElse(known.encrypting());
+        return Stream.concat(kept.stream(), secrets.latestEncryptedResources().stream()).toList();
     }
 
     /**
