@@ -50,7 +50,7 @@ public record ControlPlaneSteps(
             plan.add(start(), "version " + plan.version(), observed.sharesKey() ? plan.ids() : after);
         } else if (observed.isRoll(deployment.get())) {
             planSharedKey(plan, after);
-            plan.add(roll(plan), reasonToRoll(observed, deployment.get()), observed.sharesKey() ? plan.ids() : after);
+            plan.add(roll(plan), observed.reasonToRoll(deployment.get()) + pluginWarning(plan), observed.sharesKey() ? plan.ids() : after);
         } else if (plan.spec().addons().konnectivity()
                 && observed.outdatedCertificates().contains(TunnelServer.CERTIFICATE)) {
             plan.add(roll(plan), "the Konnectivity server reads its certificate only at startup", after);
@@ -104,16 +104,18 @@ public record ControlPlaneSteps(
         return ClusterStep.of(StepIds.ROLL_CONTROL_PLANE, Duration.ofMillis(300), this::apply);
     }
 
-    /** Returns why the replicas are replaced, with a warning if the KMS plugin changes while the data depends on it. */
-    private static String reasonToRoll(ObservedClusterTenant observed, ClusterObject deployment) {
+    /** Returns a warning to append to a rollout's reason if the KMS plugin changes while the data depends on it. */
+    static String pluginWarning(ClusterPlanBuilder plan) {
+        ObservedClusterTenant observed = plan.observed();
         boolean changesPlugin = observed.record()
                         .filter(record -> record.encryption().usesKms())
                         .isPresent()
-                && observed.changesContainer(deployment, KmsContainer.NAME);
-        return observed.reasonToRoll(deployment)
-                + (changesPlugin
-                        ? ". Warning: the new KMS plugin must decrypt what the old one encrypted; to move to another key, go through a local key first"
-                        : "");
+                && plan.desired()
+                        .filter(desired -> observed.changesContainer(desired.deployment(), KmsContainer.NAME))
+                        .isPresent();
+        return changesPlugin
+                ? ". Warning: the new KMS plugin must decrypt what the old one encrypted; to move to another key, go through a local key first"
+                : "";
     }
 
     private ClusterStep roll(ClusterPlanBuilder plan) {

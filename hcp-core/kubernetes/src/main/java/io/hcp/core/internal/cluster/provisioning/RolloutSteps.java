@@ -18,6 +18,11 @@ public record RolloutSteps(
         ControlPlaneSteps controlPlane,
         ReadinessSteps readiness,
         BootstrapSteps bootstrap) {
+    /** Returns the text to append to the reason of a step that replaces the replicas; empty without a warning. */
+    public String warning(ClusterPlanBuilder plan) {
+        return ControlPlaneSteps.pluginWarning(plan);
+    }
+
     /**
      * Adds a rollout that brings changed keys to the pods.
      *

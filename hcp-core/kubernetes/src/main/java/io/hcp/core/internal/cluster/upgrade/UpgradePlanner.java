@@ -115,7 +115,7 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
             if (!version.equals(upgrade.state().reached())) {
                 plan.add(
                         steps.upgradeTo(version),
-                        "one replica at a time, each checked before the next, and all rolled back if one fails");
+                        "one replica at a time, each checked before the next, and all rolled back if one fails" + rollouts.warning(plan));
             }
             rollouts.planAfterReplicas(plan, rollsEtcd);
             plan.add(steps.finish().qualified(version.toString()), "every component runs this version");

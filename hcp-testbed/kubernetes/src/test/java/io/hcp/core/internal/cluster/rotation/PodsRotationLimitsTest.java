@@ -147,10 +147,12 @@ class PodsRotationLimitsTest extends EncryptedPods {
 
         assertThat(object(OWN).conditionMessage(Condition.KEYS_ROTATED, "True").orElseThrow())
                 .contains("the KMS plugin reports the key id that they already have");
-        with(hcp -> assertThat(hcp.plan(kms.withControlPlane(c ->
-                                c.kmsPlugin(p -> p.image("example.com/other:1").socket("/var/run/kms/kms.sock"))))
-                        .toString())
-                .containsIgnoringWhitespaces("the new KMS plugin must decrypt what the old one encrypted"));
+        TenantControlPlane other = kms.withControlPlane(
+                c -> c.kmsPlugin(p -> p.image("example.com/other:1").socket("/var/run/kms/kms.sock")));
+        for (TenantControlPlane changed : List.of(other, other.withKubernetesVersion("1.36.3"))) {
+            with(hcp -> assertThat(hcp.plan(changed).toString())
+                    .containsIgnoringWhitespaces("the new KMS plugin must decrypt what the old one encrypted"));
+        }
     }
 
     @Test
