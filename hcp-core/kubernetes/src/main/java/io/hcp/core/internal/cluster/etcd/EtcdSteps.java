@@ -58,7 +58,7 @@ public record EtcdSteps(
                 throw new HcpException(
                         ErrorKind.TIMEOUT, set + " still exists after " + WorkloadWatch.LIMIT, "check its finalizers");
             }
-            starter.cache().deleteAll(context.lease(), Kind.STATEFUL_SET, Map.of());
+            starter.cache().refresh(set);
             workloads.members().stream()
                     .filter(pod -> members.isSeeded(pod) && !pod.isReady())
                     .forEach(pod -> roller.deletePod(context.lease(), pod));

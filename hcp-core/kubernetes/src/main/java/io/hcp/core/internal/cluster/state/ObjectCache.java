@@ -207,7 +207,7 @@ public final class ObjectCache {
         all(kind).forEach(this::remove);
     }
     /** Reads an object again after a conflict. */
-    void refresh(ClusterObject object) {
+    public void refresh(ClusterObject object) {
         readOwned(object).ifPresentOrElse(this::put, () -> remove(object));
     }
     /**
