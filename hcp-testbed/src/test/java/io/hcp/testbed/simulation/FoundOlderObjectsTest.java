@@ -70,4 +70,17 @@ class FoundOlderObjectsTest {
         assertThat(run("2,SHARED,DELETE,ENCRYPT:0:60000,OLDER_COPY:11760:0,OLDER_OBJECT:220:20000"))
                 .contains("ALL_SECRETS from backup 0", "UPDATE Deployment acme from backup 0");
     }
+
+    @Test
+    @Tag("remedy")
+    void statefulSet_withItsTemplateDuringARestoreOnAnEmptyVolume_startsNoEmptyEtcd() {
+        assertThat(run("8000512,ONE_MEMBER,DELETE,KUBECTL_SNAPSHOT:0:8000,RESTORE:3907:0,INSPECT:5236:8000,KUBECTL_DELETE_CLAIM:7592:0,OLDER_OBJECT:7828:0"))
+.contains("RECREATE StatefulSet acme-etcd from backup 1", "remedy: restore a snapshot");
+    }
+
+    @Test
+    void deployment_recreatedDuringADeletion_isDeletedAgain() {
+        assertThat(run("8000293,THREE_MEMBERS,DELETE,APPLY:1445:1000,DELETE_BY_PLAN:5207:300,OLDER_OBJECT:6961:60000"))
+.contains("DELETE_BY_PLAN", "RECREATE Deployment acme from backup 0");
+    }
 }

@@ -116,9 +116,10 @@ final class OwnEtcds {
         Matcher first =
                 FIRST_REVISION.matcher(pod.objects("spec", "initContainers").toString());
         boolean seeds = first.find() && seeded.add(pod.uid().orElse(""));
-        if (seeds && volumes.on(claim).isPresent()) {
+        // A real etcdutl refuses to restore a snapshot over existing data, and no pod starts without its Secrets.
+        if (seeds && (volumes.on(claim).isPresent() || lacksSecret(pod))) {
             seeded.remove(pod.uid().orElse(""));
-            return false; // A real etcdutl refuses to restore a snapshot over existing data.
+            return false;
         }
         List<String> arguments = arguments(pod, seeds ? "initContainers" : "containers");
         boolean started = volumes.start(
@@ -134,6 +135,13 @@ final class OwnEtcds {
                     .ifPresent(etcd -> etcd.laterBy(Long.parseLong(first.group(1))));
         }
         return started;
+    }
+
+    private boolean lacksSecret(ClusterObject pod) {
+        return pod.parts("spec", "volumes").stream()
+                .flatMap(volume -> volume.text("secret", "secretName").stream())
+                .map(secrets)
+                .anyMatch(Optional::isEmpty);
     }
 
     private static Set<String> cluster(List<String> arguments) {
