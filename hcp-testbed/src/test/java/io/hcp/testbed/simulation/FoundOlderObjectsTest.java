@@ -83,4 +83,10 @@ class FoundOlderObjectsTest {
         assertThat(run("8000293,THREE_MEMBERS,DELETE,APPLY:1445:1000,DELETE_BY_PLAN:5207:300,OLDER_OBJECT:6961:60000"))
 .contains("DELETE_BY_PLAN", "RECREATE Deployment acme from backup 0");
     }
+
+    @Test
+    void unfinishedRestore_updatedToItsPendingCopyDuringADeletion_runsAsANewRequest() {
+        assertThat(run("8000958,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8445:8000,KUBECTL_DELETE_TENANT:1165:1000,OLDER_OBJECT:4734:300"))
+.contains("KUBECTL_DELETE_TENANT", "UPDATE TenantOperation request-2 from backup 0");
+    }
 }

@@ -175,13 +175,16 @@ final class ObjectBackups {
                 .toList();
     }
 
-    /** Whether the object now requests a restore, and shows no sign of having started or ended. */
+    /**
+     * Whether the object now requests a restore, and shows no sign of having ended. An update with a copy from before
+     * its start keeps the status, but removes the annotation that ties the request to its first tenant.
+     */
     private boolean isNewRestore(ClusterObject copy) {
         return Optional.ofNullable(world.objects().get(copy.id()))
                 .map(Request::new)
                 .filter(request -> request.asked("restore", "snapshot").isPresent()
                         && request.isOpen()
-                        && request.begun().isEmpty()
+                        && (request.begun().isEmpty() || request.object().annotation("hcp.io/tenant-uid").isEmpty())
                         && request.outcome().isEmpty())
                 .isPresent();
     }
