@@ -61,7 +61,7 @@ record Actions(UnderWorld world, Calls calls, Commands commands) {
             case KUBECTL_FOREIGN_SECRET -> commands.applyForeignSecret();
             case REPLACE_SIGNER -> commands.replaceSigner();
             case ADOPTION -> calls.adoption(process, choice);
-            case ENCRYPT -> commands.encrypt();
+            case ENCRYPT -> commands.encrypt(choice);
             case BUCKET -> calls.snapshot(process);
         };
     }

@@ -100,10 +100,10 @@ final class Commands {
         return change;
     }
 
-    String encrypt() {
-        platform.encrypt();
+    String encrypt(Random choice) {
+        String resources = platform.encrypt(choice);
         administrator.apply(platform.tenant());
-        return "";
+        return resources;
     }
 
     String applyForeignSecret() {

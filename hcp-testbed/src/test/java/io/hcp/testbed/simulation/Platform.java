@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.EncryptionProvider;
@@ -127,10 +128,24 @@ final class Platform {
         return change.equals("version") ? "version " + tenant.kubernetesVersion() : change;
     }
 
-    void encrypt() {
-        if (tenant.kubernetes().encryptionAtRest().isEmpty()) {
-            tenant = tenant.withKubernetes(k -> k.encryptionAtRest(e -> {}));
+    /**
+     * Turns encryption on, sometimes for ConfigMaps only. The model writes Secrets, so the next call then checks how a
+     * resource is added.
+     */
+    String encrypt(Random choice) {
+        Optional<EncryptionAtRest> before = tenant.kubernetes().encryptionAtRest();
+        if (before.isEmpty() && choice.nextInt(3) == 2) {
+            return encrypt(EncryptionAtRest.builder().addResources("configmaps").build());
         }
+        return encrypt(before.map(found -> found.resources().equals(List.of("configmaps"))
+                        ? found.withResources(List.of("configmaps", "secrets"))
+                        : found)
+                .orElseGet(() -> EncryptionAtRest.builder().build()));
+    }
+
+    private String encrypt(EncryptionAtRest encryption) {
+        tenant = tenant.withKubernetes(k -> k.encryptionAtRest(encryption));
+        return String.join(", ", encryption.resources());
     }
 
     /** Chooses the version for a requested upgrade. Git gets it too, but is applied only later. */
