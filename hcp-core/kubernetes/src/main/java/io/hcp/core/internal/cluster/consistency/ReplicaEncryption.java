@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster.consistency;
 
+import java.util.stream.Stream;
+import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.core.internal.blueprint.EncryptionFile;
@@ -35,12 +37,14 @@ final class ReplicaEncryption {
     /**
      * Describes a resource that it would store unencrypted against the spec.
      *
+     * @param recorded the resources that the API servers have begun to encrypt, according to the data record
      * @param isEncryptedNow false for a resource whose encryption is being turned on, which takes one rollout that only
      *     distributes the key
      */
-    Optional<String> plaintext(Optional<EncryptionAtRest> desired, Predicate<String> isEncryptedNow) {
-        return desired.map(EncryptionState::resourcesOf).orElse(List.of()).stream()
-                .filter(resource -> !encrypts(resource) && isEncryptedNow.test(resource))
+    Optional<String> plaintext(Optional<EncryptionAtRest> desired, List<String> recorded, Predicate<String> isEncryptedNow) {
+        List<String> resources = desired.map(EncryptionState::resourcesOf).orElse(List.of());
+        return Stream.concat(EncryptedResource.common(resources, recorded).stream(), resources.stream().filter(isEncryptedNow))
+                .filter(resource -> !encrypts(resource))
                 .findFirst()
                 .map(resource -> "would store " + resource + " unencrypted");
     }

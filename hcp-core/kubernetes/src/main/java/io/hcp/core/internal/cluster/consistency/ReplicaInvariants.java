@@ -87,6 +87,7 @@ public record ReplicaInvariants(
         refuse(next.missingKeys(needed));
         refuse(next.plaintext(
                 desired,
+                recorded(),
                 resource -> workloads
                         .lastTemplate(live)
                         .map(last -> mayEncrypt(last, resource))
@@ -101,17 +102,19 @@ public record ReplicaInvariants(
                 .map(live -> new DeploymentView(live).template())
                 .filter(live -> live.mentions(EncryptionFile.NAME))
                 .ifPresent(live -> refuse(next.plaintext(
-                        context.spec().kubernetes().encryptionAtRest(), resource -> mayEncrypt(live, resource))));
+                        context.spec().kubernetes().encryptionAtRest(), recorded(), resource -> mayEncrypt(live, resource))));
     }
 
-    /** The template may be an older copy, so the data record counts too. True if neither has the answer. */
+    /** Also true if the template's config is lost and there is no data record. */
     private boolean mayEncrypt(PodView template, String resource) {
-        Optional<DataRecord> record = records.newest();
-        return record.filter(found -> EncryptedResource.isCovered(resource, found.encrypting())).isPresent()
-                || cache.secrets()
-                        .encryptionConfig(template)
-                        .map(config -> new ReplicaEncryption(config).encrypts(resource))
-                        .orElseGet(() -> template.mentions(EncryptionFile.NAME) && record.isEmpty());
+        return cache.secrets()
+                .encryptionConfig(template)
+                .map(config -> new ReplicaEncryption(config).encrypts(resource))
+                .orElseGet(() -> template.mentions(EncryptionFile.NAME) && records.newest().isEmpty());
+    }
+
+    private List<String> recorded() {
+        return records.newest().map(DataRecord::encrypting).orElse(List.of());
     }
 
     private void refuse(Optional<String> problem) {

@@ -52,13 +52,19 @@ class ReplicaEncryptionTest {
 
     @Test
     void plaintext_secondResourceIsNoLongerEncrypted_namesIt() {
-        assertThat(REPLICA.plaintext(encrypting("secrets", "configmaps"), resource -> true))
+        assertThat(REPLICA.plaintext(encrypting("secrets", "configmaps"), List.of(), resource -> true))
+                .contains("would store configmaps unencrypted");
+    }
+
+    @Test
+    void plaintext_recordedResourceBelowAWildcardOfTheSpec_namesIt() {
+        assertThat(REPLICA.plaintext(encrypting("*.*"), List.of("configmaps", "secrets"), resource -> false))
                 .contains("would store configmaps unencrypted");
     }
 
     @Test
     void plaintext_encryptionOfTheResourceIsBeingTurnedOn_isEmpty() {
-        assertThat(REPLICA.plaintext(encrypting("secrets", "configmaps"), "secrets"::equals))
+        assertThat(REPLICA.plaintext(encrypting("secrets", "configmaps"), List.of(), "secrets"::equals))
                 .isEmpty();
     }
 
