@@ -74,19 +74,23 @@ class FoundOlderObjectsTest {
     @Test
     @Tag("remedy")
     void statefulSet_withItsTemplateDuringARestoreOnAnEmptyVolume_startsNoEmptyEtcd() {
-        assertThat(run("8000512,ONE_MEMBER,DELETE,KUBECTL_SNAPSHOT:0:8000,RESTORE:3907:0,INSPECT:5236:8000,KUBECTL_DELETE_CLAIM:7592:0,OLDER_OBJECT:7828:0"))
-.contains("RECREATE StatefulSet acme-etcd from backup 1", "remedy: restore a snapshot");
+        assertThat(
+                        run(
+                                "8000512,ONE_MEMBER,DELETE,KUBECTL_SNAPSHOT:0:8000,RESTORE:3907:0,INSPECT:5236:8000,KUBECTL_DELETE_CLAIM:7592:0,OLDER_OBJECT:7828:0"))
+                .contains("RECREATE StatefulSet acme-etcd from backup 1", "remedy: restore a snapshot");
     }
 
     @Test
     void deployment_recreatedDuringADeletion_isDeletedAgain() {
         assertThat(run("8000293,THREE_MEMBERS,DELETE,APPLY:1445:1000,DELETE_BY_PLAN:5207:300,OLDER_OBJECT:6961:60000"))
-.contains("DELETE_BY_PLAN", "RECREATE Deployment acme from backup 0");
+                .contains("DELETE_BY_PLAN", "RECREATE Deployment acme from backup 0");
     }
 
     @Test
     void unfinishedRestore_updatedToItsPendingCopyDuringADeletion_runsAsANewRequest() {
-        assertThat(run("8000958,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8445:8000,KUBECTL_DELETE_TENANT:1165:1000,OLDER_OBJECT:4734:300"))
-.contains("KUBECTL_DELETE_TENANT", "UPDATE TenantOperation request-2 from backup 0");
+        assertThat(
+                        run(
+                                "8000958,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8445:8000,KUBECTL_DELETE_TENANT:1165:1000,OLDER_OBJECT:4734:300"))
+                .contains("KUBECTL_DELETE_TENANT", "UPDATE TenantOperation request-2 from backup 0");
     }
 }

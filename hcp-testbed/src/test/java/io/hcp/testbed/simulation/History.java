@@ -25,7 +25,7 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
     /** Without this step, most rotations would have no encryption key to replace. */
     private static final Step FIRST_ENCRYPTION = new Step(Action.ENCRYPT, 0, 20_000);
 
-    /** Encrypts ConfigMaps, and then Secrets too. */
+    /** With variant 4, {@link Platform#encrypt} chooses ConfigMaps only. The second step adds Secrets. */
     private static final List<Step> ADDED_RESOURCE = List.of(new Step(Action.ENCRYPT, 4, 20_000), FIRST_ENCRYPTION);
 
     /** Long enough for a rotation to finish. */
@@ -124,7 +124,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         Store store = oneOf(List.of(Store.values()), random);
         DeletionPolicy policy = oneOf(List.of(DeletionPolicy.values()), random);
         List<Step> steps = Stream.of(
-                        (seed % 6 == 2 ? ADDED_RESOURCE : List.of(FIRST_ENCRYPTION)).stream().filter(any -> actions.contains(Action.ROTATE) && seed % 3 != 0),
+                        (seed % 6 == 2 ? ADDED_RESOURCE : List.of(FIRST_ENCRYPTION))
+                                .stream().filter(any -> actions.contains(Action.ROTATE) && seed % 3 != 0),
                         Stream.of(FIRST_SNAPSHOT).filter(any -> restores),
                         Stream.generate(() -> step(oneOf(actions, random), random)))
                 .flatMap(part -> part)

@@ -87,7 +87,8 @@ final class KeyInvariants {
                 servers.stream().allMatch(server -> server.writeKey().isPresent());
         Optional.ofNullable(objects.get(Model.TENANT)).ifPresent(tenant -> {
             boolean asked = tenant.object("spec", "kubernetes").containsKey("encryptionAtRest")
-                    && !tenant.texts("spec", "kubernetes", "encryptionAtRest", "resources").equals(List.of("configmaps"));
+                    && !tenant.texts("spec", "kubernetes", "encryptionAtRest", "resources")
+                            .equals(List.of("configmaps"));
             encrypted = asked && (encrypted || (allEncrypt && !servers.isEmpty() && Simulation.isReady(tenant)));
         });
         Violation.require(!encrypted || allEncrypt, "a replica stores Secrets unencrypted", servers::size);

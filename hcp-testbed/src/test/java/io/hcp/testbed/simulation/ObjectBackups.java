@@ -184,7 +184,10 @@ final class ObjectBackups {
                 .map(Request::new)
                 .filter(request -> request.asked("restore", "snapshot").isPresent()
                         && request.isOpen()
-                        && (request.begun().isEmpty() || request.object().annotation("hcp.io/tenant-uid").isEmpty())
+                        && (request.begun().isEmpty()
+                                || request.object()
+                                        .annotation("hcp.io/tenant-uid")
+                                        .isEmpty())
                         && request.outcome().isEmpty())
                 .isPresent();
     }

@@ -1,8 +1,8 @@
 package io.hcp.testbed.simulation;
 
-import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.PostgresqlLogin;

@@ -1,8 +1,8 @@
 package io.hcp.core.internal.blueprint;
 
-import java.util.stream.Stream;
-import java.util.List;
 import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A resource, or a wildcard for several, in an EncryptionConfiguration.

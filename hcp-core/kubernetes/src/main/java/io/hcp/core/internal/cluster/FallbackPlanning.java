@@ -9,7 +9,6 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
-import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.LastSpec;
@@ -90,7 +89,8 @@ record FallbackPlanning(
             return Optional.empty();
         }
         try {
-            Optional<ClusterPlan> planned = RotationText.isRevoking(reader.cache().secrets())
+            Optional<ClusterPlan> planned = RotationText.isRevoking(
+                            reader.cache().secrets())
                     ? plan(FallbackPlanning::withLastReadyPods, failure, requested -> endingWith(failure, requested))
                     : Optional.empty();
             planned.ifPresent(work -> journal.executing(work.plan().wanted()));

@@ -1,14 +1,14 @@
 package io.hcp.core.internal.cluster.consistency;
 
-import java.util.stream.Stream;
-import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.EncryptionAtRest;
+import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.core.internal.blueprint.EncryptionFile;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What an API server can decrypt and what it encrypts, according to its EncryptionConfiguration. No I/O.
@@ -41,9 +41,12 @@ final class ReplicaEncryption {
      * @param isEncryptedNow false for a resource whose encryption is being turned on, which takes one rollout that only
      *     distributes the key
      */
-    Optional<String> plaintext(Optional<EncryptionAtRest> desired, List<String> recorded, Predicate<String> isEncryptedNow) {
+    Optional<String> plaintext(
+            Optional<EncryptionAtRest> desired, List<String> recorded, Predicate<String> isEncryptedNow) {
         List<String> resources = desired.map(EncryptionState::resourcesOf).orElse(List.of());
-        return Stream.concat(EncryptedResource.common(resources, recorded).stream(), resources.stream().filter(isEncryptedNow))
+        return Stream.concat(
+                        EncryptedResource.common(resources, recorded).stream(),
+                        resources.stream().filter(isEncryptedNow))
                 .filter(resource -> !encrypts(resource))
                 .findFirst()
                 .map(resource -> "would store " + resource + " unencrypted");

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.consistency;
 
-import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Component;
@@ -102,7 +101,9 @@ public record ReplicaInvariants(
                 .map(live -> new DeploymentView(live).template())
                 .filter(live -> live.mentions(EncryptionFile.NAME))
                 .ifPresent(live -> refuse(next.plaintext(
-                        context.spec().kubernetes().encryptionAtRest(), recorded(), resource -> mayEncrypt(live, resource))));
+                        context.spec().kubernetes().encryptionAtRest(),
+                        recorded(),
+                        resource -> mayEncrypt(live, resource))));
     }
 
     /** Also true if the template's config is lost and there is no data record. */
@@ -110,7 +111,8 @@ public record ReplicaInvariants(
         return cache.secrets()
                 .encryptionConfig(template)
                 .map(config -> new ReplicaEncryption(config).encrypts(resource))
-                .orElseGet(() -> template.mentions(EncryptionFile.NAME) && records.newest().isEmpty());
+                .orElseGet(() -> template.mentions(EncryptionFile.NAME)
+                        && records.newest().isEmpty());
     }
 
     private List<String> recorded() {

@@ -19,7 +19,6 @@ import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.gateway.Lease;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 
 /** The steps that start, replace, add and recover the members of a tenant's own etcd. */

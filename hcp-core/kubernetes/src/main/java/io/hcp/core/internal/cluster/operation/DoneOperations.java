@@ -28,7 +28,7 @@ final class DoneOperations {
     private DoneOperations() {}
 
     /**
-     * Returns when the operation completed, or empty if it has not. The lookup ignores the TenantOperation's UID,
+     * Returns when a restore completed or an upgrade started; empty if it has not. The lookup ignores the TenantOperation's UID,
      * because a recreated object has a different UID.
      */
     static Optional<String> doneAt(ClusterObject tenant, Request operation) {

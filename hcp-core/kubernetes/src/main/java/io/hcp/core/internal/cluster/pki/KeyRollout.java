@@ -1,15 +1,15 @@
 package io.hcp.core.internal.cluster.pki;
 
-import java.util.List;
-import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.core.internal.blueprint.EncryptionFile;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,17 +43,17 @@ public final class KeyRollout {
                                 record.stream().flatMap(found -> found.encrypting().stream()))
                         .toList());
         Optional<String> config = secrets.encryptionConfig(live.get());
-        boolean isLost = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
+        boolean isLostOrOlder = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
         Optional<EncryptionAtRest> now;
         try {
             // A template is an older copy if it leaves out a resource that the API servers have begun to encrypt.
-            isLost |= !encryptsAll(config.flatMap(EncryptionFile::writing), begun);
-            now = (isLost ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
+            isLostOrOlder |= !encryptsAll(config.flatMap(EncryptionFile::writing), begun);
+            now = (isLostOrOlder ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
             return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
         }
         // Without a data record, any of the resources may be encrypted already.
-        if (isLost
+        if (isLostOrOlder
                 && (secrets.latestEncryptionConfig().isEmpty()
                         || !canStandIn(now, record.isPresent() ? begun : resources, keys))) {
             return Optional.empty();
@@ -83,7 +83,7 @@ public final class KeyRollout {
 
     /**
      * The other copy of a lost config may come from a backup. So it counts only if its key is still in use, and it
-     * encrypts all of these resources.
+     * encrypts every resource in {@code resources}.
      */
     private static boolean canStandIn(Optional<EncryptionAtRest> writer, List<String> resources, EncryptionState keys) {
         return writer.stream().map(keys::keyFor).allMatch(keys.keys()::contains) && encryptsAll(writer, resources);

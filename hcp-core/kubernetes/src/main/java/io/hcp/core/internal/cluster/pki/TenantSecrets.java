@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.pki;
 
-import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.blueprint.EncryptionFile;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;

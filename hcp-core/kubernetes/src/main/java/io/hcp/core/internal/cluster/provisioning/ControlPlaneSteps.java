@@ -50,7 +50,10 @@ public record ControlPlaneSteps(
             plan.add(start(), "version " + plan.version(), observed.sharesKey() ? plan.ids() : after);
         } else if (observed.isRoll(deployment.get())) {
             planSharedKey(plan, after);
-            plan.add(roll(plan), observed.reasonToRoll(deployment.get()) + pluginWarning(plan), observed.sharesKey() ? plan.ids() : after);
+            plan.add(
+                    roll(plan),
+                    observed.reasonToRoll(deployment.get()) + pluginWarning(plan),
+                    observed.sharesKey() ? plan.ids() : after);
         } else if (plan.spec().addons().konnectivity()
                 && observed.outdatedCertificates().contains(TunnelServer.CERTIFICATE)) {
             plan.add(roll(plan), "the Konnectivity server reads its certificate only at startup", after);

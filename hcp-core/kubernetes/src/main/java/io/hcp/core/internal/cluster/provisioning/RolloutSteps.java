@@ -19,7 +19,7 @@ public record RolloutSteps(
         ReadinessSteps readiness,
         BootstrapSteps bootstrap) {
     /** Returns the text to append to the reason of a step that replaces the replicas; empty without a warning. */
-    public String warning(ClusterPlanBuilder plan) {
+    public String kmsPluginWarning(ClusterPlanBuilder plan) {
         return ControlPlaneSteps.pluginWarning(plan);
     }
 

@@ -133,7 +133,8 @@ public record DataRecord(
     }
 
     public DataRecord withEncryption(EncryptionState changed) {
-        return new DataRecord(tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore, encrypting);
+        return new DataRecord(
+                tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore, encrypting);
     }
 
     /** Returns a copy with a fingerprint for each listed key. A known fingerprint is never replaced. */
@@ -173,7 +174,8 @@ public record DataRecord(
     }
 
     public DataRecord withLastRestore(RestoreProgress changed) {
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, restores, changed, encrypting);
+        return new DataRecord(
+                tenantId, counter, encryption, fingerprints, keys, version, restores, changed, encrypting);
     }
 
     public DataRecord withEncrypting(List<String> changed) {

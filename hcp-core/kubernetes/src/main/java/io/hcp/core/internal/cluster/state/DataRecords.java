@@ -1,13 +1,11 @@
 package io.hcp.core.internal.cluster.state;
 
-import java.util.stream.Stream;
-import java.util.List;
-import io.hcp.core.internal.blueprint.EncryptionState;
-import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.blueprint.EncryptedResource;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
@@ -19,9 +17,11 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.pki.Authority;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Keeps a tenant's {@link DataRecord} up to date in its Secrets. */
 public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
@@ -115,16 +115,18 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                 });
     }
 
-    /** Only the spec can turn encryption off. A config that does not encrypt may be an older copy. */
+    /** Only the spec can remove a resource. A config that lacks one may be an older copy. */
     private static List<String> encrypting(DataRecord known, TenantResource tenant, TenantSecrets secrets) {
         List<String> kept = tenant.recordIfIntact()
                 .map(record -> record.spec()
                         .kubernetes()
                         .encryptionAtRest()
-                        .map(desired -> EncryptedResource.common(known.encrypting(), EncryptionState.resourcesOf(desired)))
+                        .map(desired ->
+                                EncryptedResource.common(known.encrypting(), EncryptionState.resourcesOf(desired)))
                         .orElse(List.of()))
                 .orElse(known.encrypting());
-        return Stream.concat(kept.stream(), secrets.latestEncryptedResources().stream()).toList();
+        return Stream.concat(kept.stream(), secrets.latestEncryptedResources().stream())
+                .toList();
     }
 
     /**

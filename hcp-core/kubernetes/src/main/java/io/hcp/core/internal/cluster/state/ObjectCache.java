@@ -206,7 +206,7 @@ public final class ObjectCache {
         objects.deleteAll(lease, kind, labels);
         all(kind).forEach(this::remove);
     }
-    /** Reads an object again after a conflict. */
+    /** Reads an object again, and removes it from the cache if it is gone. */
     public void refresh(ClusterObject object) {
         readOwned(object).ifPresentOrElse(this::put, () -> remove(object));
     }

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.upgrade;
 
-import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
@@ -12,6 +11,7 @@ import io.hcp.core.internal.cluster.provisioning.VersionChange;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.upgrade.PendingUpgrade.Findings;

@@ -9,7 +9,6 @@ import io.hcp.core.internal.cluster.provisioning.VersionChange;
 import io.hcp.core.internal.cluster.provisioning.VersionChange.Position;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
-import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.rotation.RotationText;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
@@ -115,7 +114,8 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
             if (!version.equals(upgrade.state().reached())) {
                 plan.add(
                         steps.upgradeTo(version),
-                        "one replica at a time, each checked before the next, and all rolled back if one fails" + rollouts.warning(plan));
+                        "one replica at a time, each checked before the next, and all rolled back if one fails"
+                                + rollouts.kmsPluginWarning(plan));
             }
             rollouts.planAfterReplicas(plan, rollsEtcd);
             plan.add(steps.finish().qualified(version.toString()), "every component runs this version");
