@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * The desired specs, as stored in Git or a platform's database. Tenant acme and its neighbour reach the same server
@@ -137,7 +138,7 @@ final class Platform {
         if (before.isEmpty() && choice.nextInt(3) == 2) {
             return encrypt(EncryptionAtRest.builder().addResources("configmaps").build());
         }
-        return encrypt(before.map(found -> found.resources().equals(List.of("configmaps"))
+        return encrypt(before.map(found -> found.resources().equals(Set.of("configmaps"))
                         ? found.withResources(List.of("configmaps", "secrets"))
                         : found)
                 .orElseGet(() -> EncryptionAtRest.builder().build()));
