@@ -93,4 +93,12 @@ class FoundOlderObjectsTest {
                                 "8000958,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8445:8000,KUBECTL_DELETE_TENANT:1165:1000,OLDER_OBJECT:4734:300"))
                 .contains("KUBECTL_DELETE_TENANT", "UPDATE TenantOperation request-2 from backup 0");
     }
+
+    @Test
+    void statefulSet_recreatedWithItsTemplateDuringARestoreJustBeforeAnApply_isCreatedAgain() {
+        assertThat(
+                        run(
+                                "8003422,ONE_MEMBER,RETAIN,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:7139:60000,CHANGE_FEATURE:2418:3000,FAULT:7568:300,OLDER_OBJECT:6499:8000,KUBECTL_APPLY:5508:300,OLDER_OBJECT:2200:20000"))
+                .contains("RECREATE StatefulSet acme-etcd from backup 1");
+    }
 }

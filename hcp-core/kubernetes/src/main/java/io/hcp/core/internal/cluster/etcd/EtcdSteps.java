@@ -59,7 +59,7 @@ public record EtcdSteps(
             }
             starter.cache().refresh(set);
             workloads.members().stream()
-                    .filter(pod -> members.isSeeded(pod) && !pod.isReady())
+                    .filter(pod -> ObservedMembers.isSeeded(pod) && !pod.isReady())
                     .forEach(pod -> roller.deletePod(context.lease(), pod));
             return set.id();
         });

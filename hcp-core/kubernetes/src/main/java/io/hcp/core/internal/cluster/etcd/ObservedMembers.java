@@ -60,8 +60,8 @@ public record ObservedMembers(StatefulSetView set) {
         return isSeeded(set.template());
     }
 
-    boolean isSeeded(PodView pod) {
-        return pod.secrets().contains(set.object().name() + EtcdObjects.SEED_SUFFIX);
+    static boolean isSeeded(PodView pod) {
+        return pod.initContainers().stream().anyMatch(container -> container.mentions(EtcdObjects.SEEDING));
     }
 
     String shortage(int desired) {

@@ -41,8 +41,8 @@ public record EtcdObjects(ObjectMetadata metadata, TenantControlPlane tenant, Co
     /** The etcd flag that makes a member restart as a single-member cluster. */
     public static final String FORCED = "--force-new-cluster=true";
 
-    /** Follows the StatefulSet's name in the name of the Secret that {@link #seed} renders. */
-    public static final String SEED_SUFFIX = "-seed";
+    /** The flag of the init container that {@link #seeded} adds. */
+    public static final String SEEDING = "--bump-revision=";
 
     private static final String CLUSTER = "initial-cluster";
     /**

@@ -37,7 +37,7 @@ record EtcdSeed(ObjectMetadata metadata, ComponentBlueprint etcd) {
     private static final int MODE = 0440;
 
     private String name() {
-        return metadata.names().etcd() + EtcdObjects.SEED_SUFFIX;
+        return metadata.names().etcd() + "-seed";
     }
 
     Secret secret() {
@@ -68,7 +68,7 @@ record EtcdSeed(ObjectMetadata metadata, ComponentBlueprint etcd) {
         Stream.of("name", "data-dir", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls")
                 .map(flag -> Containers.escaped("--" + flag + "=" + etcd.flags().get(flag)))
                 .forEach(arguments::add);
-        arguments.addAll(List.of("--bump-revision=" + first, "--mark-compacted"));
+        arguments.addAll(List.of(EtcdObjects.SEEDING + first, "--mark-compacted"));
         VolumeMount seed = new VolumeMountBuilder()
                 .withName(VOLUME)
                 .withMountPath(PATH)
