@@ -101,4 +101,12 @@ class FoundOlderObjectsTest {
                                 "8003422,ONE_MEMBER,RETAIN,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:7139:60000,CHANGE_FEATURE:2418:3000,FAULT:7568:300,OLDER_OBJECT:6499:8000,KUBECTL_APPLY:5508:300,OLDER_OBJECT:2200:20000"))
                 .contains("RECREATE StatefulSet acme-etcd from backup 1");
     }
+
+    @Test
+    void deployment_revertedWhileAKeyIsShared_getsTheKeyBeforeAnyReplicaEncrypts() {
+        assertThat(
+                        run(
+                                "1602078,PASSWORDS,DELETE,LOSE_VOLUME:446:1000,REPLACE_SIGNER:8183:1000,KUBECTL_SNAPSHOT:2765:3000,KUBECTL_SNAPSHOT:8033:3000,RESTART_CONTAINER:7401:1000,CHANGE_FEATURE:7250:3000,OLDER_OBJECT:9404:300,CHANGE_FEATURE:456:8000"))
+                .contains("CHANGE_FEATURE kms", "UPDATE Deployment acme");
+    }
 }
