@@ -240,4 +240,13 @@ class FoundCombinationsTest {
                                 "1500950,PASSWORDS,DELETE,CHANGE_FEATURE:4339:1000,KUBECTL_APPLY:8291:1000,KUBECTL_DELETE_OBJECT:3492:3000,RESTART_CONTAINER:6999:0"))
                 .contains("aesgcm", "RESTART_CONTAINER");
     }
+
+    @Test
+    void finalSnapshot_creationKilledBeforeTheDatabaseExists_doesNotBlockTheDeletion() {
+        assertThat(
+                        run(
+                                "1701563,PASSWORDS,SNAPSHOT,KUBECTL_DELETE_TENANT:6100:60000,FAULT:7452:0,APPLY:2880:0,OLDER_OBJECT:3377:3000,KUBECTL_DELETE_TENANT:2915:8000"))
+                .contains("KILL after 69 requests")
+                .doesNotContain("remedy");
+    }
 }

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.deletion;
 
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.plan.StepIds;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -69,11 +70,12 @@ public record DeletionSteps(
     }
     /**
      * Restores the tenant's access to the shared datastore. The snapshot reads PostgreSQL with the tenant's login, and
-     * an earlier deletion attempt with another policy may have revoked that login.
+     * an earlier deletion attempt with another policy may have revoked that login, or the tenant's creation may have
+     * stopped before it. A tenant that has lost its data is not admitted, because an empty snapshot would hide that.
      */
-    private static void readmit(StorePart part) {
+    private void readmit(StorePart part) {
         StoreState state = part.observe();
-        if (state.filled() && !state.admitted()) {
+        if (!state.admitted() && (state.filled() || Served.of(cache.caSecret()) == Served.NO)) {
             part.admit();
         }
     }
