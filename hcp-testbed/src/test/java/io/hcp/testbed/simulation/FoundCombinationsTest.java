@@ -249,4 +249,13 @@ class FoundCombinationsTest {
                 .contains("KILL after 69 requests")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    @Tag("remedy")
+    void restore_claimDeletedWhileItRuns_isFinishedByCallingItAgain() {
+        assertThat(
+                        run(
+                                "1800301,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,DELETE_BY_PLAN:1187:8000,CHANGE_FEATURE:1526:1000,KUBECTL_RESTORE:8916:0,KUBECTL_SCHEDULE:8488:8000,KUBECTL_DELETE_CLAIM:6109:60000"))
+                .contains("remedy: restore a snapshot");
+    }
 }

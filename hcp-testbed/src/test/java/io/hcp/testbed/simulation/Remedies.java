@@ -100,7 +100,10 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             administrator.update(tenant.with("Retain", "spec", "lifecycle", "deletionPolicy"));
             return Optional.of("retain instead");
         }
-        if (problem.contains("take a snapshot of the tenant") && model.mayHaveLostData() && latest().isEmpty()) {
+        if (problem.contains("take a snapshot of the tenant")
+                && !problem.contains("calling restore again")
+                && model.mayHaveLostData()
+                && latest().isEmpty()) {
             String unused = actions.calls().snapshot(process);
             return Optional.of("take a snapshot");
         }
