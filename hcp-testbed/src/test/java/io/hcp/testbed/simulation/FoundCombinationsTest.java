@@ -258,4 +258,13 @@ class FoundCombinationsTest {
                                 "1800301,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,DELETE_BY_PLAN:1187:8000,CHANGE_FEATURE:1526:1000,KUBECTL_RESTORE:8916:0,KUBECTL_SCHEDULE:8488:8000,KUBECTL_DELETE_CLAIM:6109:60000"))
                 .contains("remedy: restore a snapshot");
     }
+
+    @Test
+    @Tag("remedy")
+    void finalSnapshot_onlyVolumeLostBeforeAnOrphaningDeletion_namesPolicyRetain() {
+        assertThat(
+                        run(
+                                "1800593,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,ENCRYPT:7690:20000,FAULT:2653:60000,KUBECTL_CREDENTIAL:3034:0,RECONCILE:2459:300,LOSE_VOLUME:4335:0,RECONCILE:251:3000,CONTROL_ROTATION:3230:1000,CONTROL_ROTATION:6607:0,KUBECTL_DELETE_TENANT:2739:60000"))
+                .contains("remedy: retain instead");
+    }
 }

@@ -197,7 +197,8 @@ public final class Diagnosis {
 
     /** Returns the advice to append to a remedy when etcd has no quorum. */
     public static String ifVolumesAreLost(String tenant) {
-        return (" (if volumes have lost their data, restore the tenant from a snapshot; or, if one volume still has the data, keep"
+        return (" (if volumes have lost their data, restore the tenant from a snapshot, or set spec.lifecycle.deletionPolicy"
+                        + " to Retain if it is being deleted; or, if one volume still has the data, keep"
                         + " that one and delete the others: kubectl annotate tcp %s %s=CLAIM)")
                 .formatted(tenant, TenantResource.RECOVER_FROM);
     }

@@ -162,7 +162,7 @@ class PodsVolumeRemediesTest extends RemediedPods {
         String again = refused(ErrorKind.IO, () -> apply(THREE));
         assertThat(again)
                 .endsWith(
-                        "then retry (if volumes have lost their data, restore the tenant from a snapshot; or, if one"
+                        "then retry (if volumes have lost their data, restore the tenant from a snapshot, or set spec.lifecycle.deletionPolicy to Retain if it is being deleted; or, if one"
                                 + " volume still has the data, keep that one and delete the others: kubectl annotate tcp acme hcp.io/recover-from=CLAIM)");
         String claim = told(
                 refused(ErrorKind.BLOCKED, () -> apply(THREE)),
