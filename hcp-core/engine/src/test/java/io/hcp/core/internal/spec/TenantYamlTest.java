@@ -76,6 +76,7 @@ class TenantYamlTest {
             kind: TenantControlPlane  | kind: Pod       | UnknownValue  | kind
             name: acme                | name: 7         | WrongType     | metadata.name
             name: acme                | called: acme    | UnknownField  | metadata.called
+            name: acme                | null: acme      | UnknownField  | metadata.null
             name: acme                | name:           | Required      | metadata.name
             version: 1.36.3           | version: 1.36   | WrongType     | spec.kubernetes.version
             version: 1.36.3           | version: latest | KubernetesVersionInvalid | spec.kubernetes.version

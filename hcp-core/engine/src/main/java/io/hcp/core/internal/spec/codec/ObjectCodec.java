@@ -139,8 +139,9 @@ public final class ObjectCodec<T, B> implements Codec<T> {
         }
         List<String> known = names();
         group.keySet().stream()
+                .map(String::valueOf) // YAML allows keys of any type, even null.
                 .filter(name -> !known.contains(name) && !ignored.contains(name))
-                .forEach(name -> unknown(String.valueOf(name), path, problems));
+                .forEach(name -> unknown(name, path, problems));
         fields.forEach(field -> field.read(builder, group, path, problems));
     }
 
