@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "31071884"
-inputs: "352d4c5c5317c699"
+commit: "c5d31650"
+inputs: "7330d34d05f6d54c"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 668
+seconds: 484
 figures:
-- "during the rollout, 0 of 782 requests failed on new connections and 0 of 782 on\
-  \ long-lived ones (2 declined and sent again)"
-- "all 80 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 541 requests failed on new connections and 0 of 541 on\
+  \ long-lived ones (3 declined and sent again)"
+- "all 56 acknowledged writes were stored and reached all watches"
 problems: []
