@@ -63,7 +63,7 @@ public record DeletionSteps(
     ClusterStep takeLastSnapshot() {
         return ClusterStep.of(StepTitles.SNAPSHOT, Duration.ofSeconds(10), context -> {
             if (context.isPlanned(StepTitles.WIPE)) {
-                readmit(part(context));
+                readmit(context);
             }
             return snapshot.take(context, () -> requirePolicy(context, resource.read()));
         });
@@ -73,9 +73,11 @@ public record DeletionSteps(
      * an earlier deletion attempt with another policy may have revoked that login, or the tenant's creation may have
      * stopped before it. A tenant that has lost its data is not admitted, because an empty snapshot would hide that.
      */
-    private void readmit(StorePart part) {
+    private void readmit(StepContext context) {
+        StorePart part = part(context);
         StoreState state = part.observe();
-        if (!state.admitted() && (state.filled() || Served.of(cache.caSecret()) == Served.NO)) {
+        boolean neverServed = !context.record().bootstrapped() && Served.of(cache.caSecret()) == Served.NO;
+        if (!state.admitted() && (state.filled() || neverServed)) {
             part.admit();
         }
     }
