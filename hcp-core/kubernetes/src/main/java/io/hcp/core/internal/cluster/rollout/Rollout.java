@@ -3,11 +3,9 @@ package io.hcp.core.internal.cluster.rollout;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -56,11 +54,9 @@ public record Rollout(
      */
     public String await(StepContext context, TenantRecord tenant, Predicate<StatefulSetView> etcdIsDone) {
         DesiredObjects desired = context.desired(tenant);
-        Optional<ClusterObject> applied = cache.get(desired.deployment().id());
         long deadline = watch.deadline();
         desired.statefulSet().ifPresent(set -> watch.awaitEtcd(set, etcdIsDone, deadline));
         DeploymentView deployment = watch.awaitDeployment(desired, DeploymentView::isRolledOut, deadline);
-        applied.ifPresent(before -> requireSameFiles(before, deployment));
         List<PodView> pods = awaitAnswers(tenant.spec(), deadline);
         deleteOldStartupFiles(context.lease(), deployment);
         String selector = names.replicaLabels().entrySet().stream()
@@ -73,25 +69,6 @@ public record Rollout(
                 .withVersion(version)
                 .withWaiting(Optional.empty()));
         return pods.stream().map(PodView::name).collect(Collectors.joining(", ", "version " + version + " in ", ""));
-    }
-
-    /**
-     * Throws a conflict if {@code kubectl rollout undo} or a backup tool has replaced the template during the wait. The
-     * replicas are ready then, but lack the keys that the following steps rely on.
-     */
-    private static void requireSameFiles(ClusterObject applied, DeploymentView rolledOut) {
-        if (!files(new DeploymentView(applied).template()).equals(files(rolledOut.template()))) {
-            throw new HcpException(
-                    ErrorKind.CONFLICT,
-                    "the pod template of " + applied.id() + " was replaced during its rollout",
-                    "reconcile the tenant");
-        }
-    }
-
-    /** Returns the values that change whenever the replicas need other config files or keys. */
-    private static List<Optional<String>> files(PodView template) {
-        return List.of(
-                template.object().annotation(ObjectMetadata.DIGEST_ANNOTATION), StartupFiles.mountedBy(template));
     }
 
     /** Pods that are still terminating keep the files that they have mounted. */

@@ -7,6 +7,8 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.OutageTolerance;
@@ -17,12 +19,16 @@ import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
  * Watches a workload or a pod until it meets a condition. If the wait takes long, its cause is written to the tenant's
  * status. Deadlines are values of {@link Time#nanoTime}.
+ *
+ * <p>A wait for a workload fails with a conflict if {@code kubectl rollout undo} or a backup tool replaces the pod
+ * template that the operation has applied. Such pods may become ready, but lack the keys that later steps rely on.
  */
 public record WorkloadWatch(
         UnderCluster cluster, Time time, ObjectCache cache, ClusterJournal journal, PodDiagnostics diagnostics) {
@@ -44,13 +50,13 @@ public record WorkloadWatch(
 
     @CanIgnoreReturnValue
     public StatefulSetView awaitEtcd(ClusterObject set, Predicate<StatefulSetView> done, long deadline) {
-        return new StatefulSetView(await(
+        return new StatefulSetView(awaitWorkload(
                 set, Optional.of(new StatefulSetView(set)), found -> done.test(new StatefulSetView(found)), deadline));
     }
 
     @CanIgnoreReturnValue
     public DeploymentView awaitDeployment(DesiredObjects desired, Predicate<DeploymentView> done, long deadline) {
-        return new DeploymentView(await(
+        return new DeploymentView(awaitWorkload(
                 desired.deployment(),
                 desired.statefulSet().map(StatefulSetView::new),
                 found -> done.test(new DeploymentView(found)),
@@ -63,6 +69,31 @@ public record WorkloadWatch(
                 Optional.of(etcd),
                 found -> done.test(new PodView(found)),
                 deadline);
+    }
+
+    private ClusterObject awaitWorkload(
+            ClusterObject workload, Optional<StatefulSetView> etcd, Predicate<ClusterObject> done, long deadline) {
+        Optional<List<Optional<String>>> applied =
+                cache.get(workload.id()).filter(ClusterObject::hasSpec).map(WorkloadWatch::files);
+        Predicate<ClusterObject> isReplaced =
+                found -> applied.isPresent() && !applied.get().equals(files(found));
+        ClusterObject found = await(workload, etcd, done.or(isReplaced), deadline);
+        if (isReplaced.test(found)) {
+            throw new HcpException(
+                    ErrorKind.CONFLICT,
+                    "the pod template of " + workload.id() + " was replaced during its rollout",
+                    "reconcile the tenant");
+        }
+        return found;
+    }
+
+    /** Returns the values that change whenever a workload's pods need other config files or keys. */
+    private static List<Optional<String>> files(ClusterObject workload) {
+        PodView template = workload.kind().equals(Kind.STATEFUL_SET)
+                ? new StatefulSetView(workload).template()
+                : new DeploymentView(workload).template();
+        return List.of(
+                template.object().annotation(ObjectMetadata.DIGEST_ANNOTATION), StartupFiles.mountedBy(template));
     }
 
     @CanIgnoreReturnValue

@@ -64,24 +64,18 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
                 next.filter(pod -> passes(context, pod)).ifPresent(checked::add);
             } else {
                 context.apply(updated.isEmpty() ? held : released.object());
-                await(context, desired, found -> found.isObserved() && found.updatedReplicas() > updated.size());
+                await(desired, found -> found.isObserved() && found.updatedReplicas() > updated.size());
                 context.apply(held);
             }
         }
         context.apply(released.object());
-        await(context, desired, DeploymentView::isRolledOut);
+        await(desired, DeploymentView::isRolledOut);
         return checked.size() + " replicas have passed, and pod " + new LeaderCheck(time, apiServers).await()
                 + " runs the controllers";
     }
 
-    /** Forces a new plan if the Deployment gets a template with another digest, whose pods it then counts. */
-    private void await(StepContext context, DesiredObjects desired, Predicate<DeploymentView> done) {
-        Optional<String> expected = digest(new DeploymentView(desired.deployment()).template());
-        Predicate<DeploymentView> isReplaced =
-                found -> !digest(found.template()).equals(expected);
-        if (isReplaced.test(watch.awaitDeployment(desired, done.or(isReplaced), time.nanoTime() + LIMIT.toNanos()))) {
-            throw context.changedMeanwhile();
-        }
+    private void await(DesiredObjects desired, Predicate<DeploymentView> done) {
+        watch.awaitDeployment(desired, done, time.nanoTime() + LIMIT.toNanos());
     }
 
     private static Optional<String> digest(PodView pod) {

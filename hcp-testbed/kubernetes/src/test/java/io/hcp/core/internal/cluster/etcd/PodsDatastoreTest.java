@@ -177,6 +177,20 @@ class PodsDatastoreTest {
     }
 
     @Test
+    void roll_templateRevertedMeanwhile_stillUpdatesEveryMember() {
+        apply(ACME);
+        ClusterObject before = object(world, SET);
+        FakeUnderCluster cluster = world.open();
+        when(
+                cluster,
+                () -> members(world).values().stream().anyMatch(pod -> hasSnapshots(pod, 5_000)),
+                () -> world.applyAsOther(ClusterObject.named(Kind.STATEFUL_SET, before.namespace(), before.name())
+                        .with(before.object("spec", "template"), "spec", "template")));
+        with(cluster, hcp -> hcp.apply(CHANGED).awaitReady(LIMIT));
+        assertAllRun(world, 5_000);
+    }
+
+    @Test
     void roll_updatedMemberNotReady_leavesTheOthers() {
         apply(ACME);
         SortedMap<String, String> before = uids();
