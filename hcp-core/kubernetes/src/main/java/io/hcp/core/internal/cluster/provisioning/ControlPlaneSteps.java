@@ -163,13 +163,25 @@ public record ControlPlaneSteps(
         }
     }
 
+    /**
+     * Returns the step that repairs drifted objects. It leaves the control plane's objects to a rollout that may run at
+     * the same time, because that rollout must test the images and share a new key before it applies the final template.
+     */
     private ClusterStep repair() {
         return ClusterStep.of("repair objects", Duration.ofMillis(300), context -> {
-            images.clean(context.lease());
+            boolean rolls = context.isPlanned(StepIds.ROLL_CONTROL_PLANE);
+            if (!rolls) {
+                images.clean(context.lease());
+            }
             DesiredObjects desired = context.desired();
+            List<ClusterObject> objects = new ArrayList<>(desired.all());
+            objects.removeAll(desired.services());
+            if (rolls || context.isPlanned(StepIds.START_CONTROL_PLANE)) {
+                objects.removeAll(desired.controlPlane());
+            }
             List<String> repaired = new ArrayList<>();
-            for (ClusterObject object : desired.all()) {
-                if (!desired.services().contains(object) && context.repair(object)) {
+            for (ClusterObject object : objects) {
+                if (context.repair(object)) {
                     repaired.add(object.id());
                 }
             }
