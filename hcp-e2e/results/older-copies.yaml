@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "8f761f5c"
-inputs: "8547cb6d14690992"
-date: "2026-12-28"
+commit: "ea6dfb79"
+inputs: "bfd4e9103b668e27"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 343
+seconds: 305
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\

@@ -7,8 +7,6 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
-import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.OutageTolerance;
@@ -19,7 +17,6 @@ import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -73,27 +70,18 @@ public record WorkloadWatch(
 
     private ClusterObject awaitWorkload(
             ClusterObject workload, Optional<StatefulSetView> etcd, Predicate<ClusterObject> done, long deadline) {
-        Optional<List<Optional<String>>> applied =
-                cache.get(workload.id()).filter(ClusterObject::hasSpec).map(WorkloadWatch::files);
-        Predicate<ClusterObject> isReplaced =
-                found -> applied.isPresent() && !applied.get().equals(files(found));
+        Optional<ClusterObject> expected = cache.lastApplied(workload.id()).filter(ClusterObject::hasSpec);
+        Predicate<ClusterObject> isReplaced = found -> expected.isPresent()
+                && !expected.get().object("spec", "template").equals(found.object("spec", "template"));
         ClusterObject found = await(workload, etcd, done.or(isReplaced), deadline);
         if (isReplaced.test(found)) {
+            cache.forgetApplied(workload.id()); // The next plan starts from the replaced template.
             throw new HcpException(
                     ErrorKind.CONFLICT,
                     "the pod template of " + workload.id() + " was replaced during its rollout",
                     "reconcile the tenant");
         }
         return found;
-    }
-
-    /** Returns the values that change whenever a workload's pods need other config files or keys. */
-    private static List<Optional<String>> files(ClusterObject workload) {
-        PodView template = workload.kind().equals(Kind.STATEFUL_SET)
-                ? new StatefulSetView(workload).template()
-                : new DeploymentView(workload).template();
-        return List.of(
-                template.object().annotation(ObjectMetadata.DIGEST_ANNOTATION), StartupFiles.mountedBy(template));
     }
 
     @CanIgnoreReturnValue

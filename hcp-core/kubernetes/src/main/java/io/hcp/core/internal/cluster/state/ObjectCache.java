@@ -35,6 +35,7 @@ public final class ObjectCache {
     private final Runnable onDropped;
     private final Map<String, ClusterObject> secrets = new HashMap<>();
     private final Map<String, ClusterObject> live = new HashMap<>();
+    private final Map<String, ClusterObject> applied = new HashMap<>();
     private final List<CachedValue<?>> values = new ArrayList<>();
     private List<PodView> replicas = List.of();
     private Optional<String> owner = Optional.empty();
@@ -78,6 +79,7 @@ public final class ObjectCache {
             secretsDropped = true;
             secrets.clear();
             live.clear();
+            applied.clear();
             resource.forgetDataRecord();
             replicas = List.of();
             values.forEach(value -> value.set(Optional.empty()));
@@ -153,6 +155,26 @@ public final class ObjectCache {
             }
         }
     }
+
+    /** Caches an object as the API server has stored it after an apply. */
+    synchronized void putApplied(ClusterObject object) {
+        put(object);
+        applied.put(object.id(), object);
+    }
+
+    /**
+     * Returns an object as the running operation last applied it, or else as it is cached. The two can differ, because
+     * a preview lists the objects into this cache without holding the lease.
+     */
+    public synchronized Optional<ClusterObject> lastApplied(String id) {
+        Optional<ClusterObject> cached = get(id);
+        return Optional.ofNullable(applied.get(id)).or(() -> cached);
+    }
+
+    public synchronized void forgetApplied(String id) {
+        applied.remove(id);
+    }
+
     /** Replaces the cached objects with a complete listing. */
     public synchronized void replaceAll(Collection<ClusterObject> listed) {
         dropIfReplaced();
@@ -236,6 +258,7 @@ public final class ObjectCache {
      */
     public synchronized void trim() {
         resource.trim();
+        applied.clear();
         live.replaceAll((id, object) -> object.versionAlone());
         secrets.replaceAll((name, secret) -> secret.with(null, "metadata", "managedFields"));
         replicas = replicas.stream()

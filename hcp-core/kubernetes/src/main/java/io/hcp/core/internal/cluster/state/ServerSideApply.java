@@ -26,7 +26,7 @@ public record ServerSideApply(ObjectCache cache, ClusterObjects objects, Admitte
                     Optional<ClusterObject> live = cache.get(fields.id());
                     ClusterObject stored =
                             live.filter(found -> isUpToDate(fields, found)).orElseGet(() -> store(lease, fields, live));
-                    cache.put(stored);
+                    cache.putApplied(stored);
                     return isHeld(stored) && !isHeld(fields) ? release(lease, fields, stored) : stored;
                 },
                 () -> cache.refresh(fields));
@@ -44,7 +44,7 @@ public record ServerSideApply(ObjectCache cache, ClusterObjects objects, Admitte
         ClusterObject owned =
                 objects.apply(lease, withPrecondition(fields.with(0, "spec", "minReadySeconds"), Optional.of(held)));
         ClusterObject stored = store(lease, fields, Optional.of(owned));
-        cache.put(stored);
+        cache.putApplied(stored);
         return stored;
     }
 

@@ -64,18 +64,22 @@ public record CheckedRollout(Time time, WorkloadWatch watch, ApiServers apiServe
                 next.filter(pod -> passes(context, pod)).ifPresent(checked::add);
             } else {
                 context.apply(updated.isEmpty() ? held : released.object());
-                await(desired, found -> found.isObserved() && found.updatedReplicas() > updated.size());
+                await(context, desired, found -> found.isObserved() && found.updatedReplicas() > updated.size());
                 context.apply(held);
             }
         }
         context.apply(released.object());
-        await(desired, DeploymentView::isRolledOut);
+        await(context, desired, DeploymentView::isRolledOut);
         return checked.size() + " replicas have passed, and pod " + new LeaderCheck(time, apiServers).await()
                 + " runs the controllers";
     }
 
-    private void await(DesiredObjects desired, Predicate<DeploymentView> done) {
-        watch.awaitDeployment(desired, done, time.nanoTime() + LIMIT.toNanos());
+    /** Throws if the stored template lacks the digest by which its pods are counted, for example after admission. */
+    private void await(StepContext context, DesiredObjects desired, Predicate<DeploymentView> done) {
+        DeploymentView found = watch.awaitDeployment(desired, done, time.nanoTime() + LIMIT.toNanos());
+        if (!digest(found.template()).equals(digest(new DeploymentView(desired.deployment()).template()))) {
+            throw context.changedMeanwhile();
+        }
     }
 
     private static Optional<String> digest(PodView pod) {
