@@ -106,7 +106,8 @@ public record ProvisioningPlanner(
             // reads it.
             boolean waits = sharesDatastore
                     || EtcdPlanner.exists(plan)
-                    || plan.observed().hasServed();
+                    || plan.observed().hasServed()
+                    || plan.observed().mayServe();
             controlPlane.plan(plan, waits ? plan.ids() : prepared, untouched);
             if (!plan.isEmpty() || !plan.observed().bootstrapped()) {
                 plan.add(readiness.awaitRollout(), "of every replica");
