@@ -75,7 +75,7 @@ public record WorkloadWatch(
                 && !expected.get().object("spec", "template").equals(found.object("spec", "template"));
         ClusterObject found = await(workload, etcd, done.or(isReplaced), deadline);
         if (isReplaced.test(found)) {
-            cache.forgetApplied(workload.id()); // The next plan starts from the replaced template.
+            cache.forgetApplied(); // The next plan starts from the templates as they are now.
             throw new HcpException(
                     ErrorKind.CONFLICT,
                     "the pod template of " + workload.id() + " was replaced during its rollout",

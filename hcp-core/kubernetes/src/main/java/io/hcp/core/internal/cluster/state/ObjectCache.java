@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Caches the Kubernetes objects and Secrets of one tenant, as this process last read or wrote them. The cache is
@@ -36,6 +37,10 @@ public final class ObjectCache {
     private final Map<String, ClusterObject> secrets = new HashMap<>();
     private final Map<String, ClusterObject> live = new HashMap<>();
     private final Map<String, ClusterObject> applied = new HashMap<>();
+    private final AtomicLong secretPuts = new AtomicLong();
+    /** The value of {@link #secretPuts} when each Secret was last stored, by name. */
+    private final Map<String, Long> lastPut = new HashMap<>();
+
     private final List<CachedValue<?>> values = new ArrayList<>();
     private List<PodView> replicas = List.of();
     private Optional<String> owner = Optional.empty();
@@ -86,17 +91,19 @@ public final class ObjectCache {
             onDropped.run();
         }
     }
-    /** Lists the Secrets again. */
+
+    /** Lists the Secrets again. A Secret that another thread stores meanwhile is kept, because the list may lack it. */
     @CanIgnoreReturnValue
     public TenantSecrets readSecrets() {
         dropIfReplaced();
         Optional<String> before = announcedKeyVersion();
+        long start = secretPuts.get();
         List<ClusterObject> listed = objects.list(Kind.SECRET, names.labels());
         synchronized (this) {
             secretsDropped = false;
             keyVersion = before;
-            secrets.clear();
-            listed.forEach(secret -> secrets.put(secret.name(), secret));
+            secrets.keySet().removeIf(name -> lastPut.getOrDefault(name, 0L) <= start);
+            listed.forEach(secret -> secrets.putIfAbsent(secret.name(), secret));
             TenantSecrets all = new TenantSecrets(names, secrets);
             resource.setSecrets(all);
             return all;
@@ -150,6 +157,7 @@ public final class ObjectCache {
         live.put(object.id(), object);
         if (object.kind().equals(Kind.SECRET)) {
             secrets.put(object.name(), object);
+            lastPut.put(object.name(), secretPuts.incrementAndGet());
             if (!secretsDropped) {
                 resource.setSecrets(new TenantSecrets(names, secrets));
             }
@@ -171,8 +179,8 @@ public final class ObjectCache {
         return Optional.ofNullable(applied.get(id)).or(() -> cached);
     }
 
-    public synchronized void forgetApplied(String id) {
-        applied.remove(id);
+    public synchronized void forgetApplied() {
+        applied.clear();
     }
 
     /** Replaces the cached objects with a complete listing. */
@@ -259,6 +267,7 @@ public final class ObjectCache {
     public synchronized void trim() {
         resource.trim();
         applied.clear();
+        lastPut.keySet().retainAll(secrets.keySet());
         live.replaceAll((id, object) -> object.versionAlone());
         secrets.replaceAll((name, secret) -> secret.with(null, "metadata", "managedFields"));
         replicas = replicas.stream()
