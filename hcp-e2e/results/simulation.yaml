@@ -1,14 +1,10 @@
 ---
-outcome: "FAILED"
-commit: "92ca00f1"
-inputs: "9c8e237cb20f6c47"
+outcome: "PASSED"
+commit: "4d2040e8"
+inputs: "5a05005fe0e3e835"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 2112
+seconds: 1802
 figures:
-- "1297 random histories ran in 30 minutes, and violated 5 invariants"
-problems:
-- "Failed: `histories_random_keepTheInvariants`: Expecting empty but was: [\"a replica\
-  \ cannot read an acknowledged object\", \"the tenant does not converge (step await\
-  \ rollout)\", \"the tenant does not converge (step await rollout / objects may be\
-  \ stored..."
+- "2358 random histories ran in 30 minutes, and violated 0 invariants"
+problems: []
