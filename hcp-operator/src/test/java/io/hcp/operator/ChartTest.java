@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class ChartTest {
     @Test
     void crds_ofTheChart_areThoseThatInstallCreates() throws IOException {
-        assertGenerated("chart/crds/definitions.yaml", InstalledObjects.definitions());
+        assertGenerated("chart/crds/definitions.yaml", InstalledObjects.crds());
     }
 
     @Test

@@ -108,7 +108,7 @@ public final class KubernetesBackend implements Backend {
      */
     public List<CrdStatus> checkCrds() {
         FabricInstallationObjects installed = new FabricInstallationObjects(client);
-        return InstalledObjects.definitions().stream()
+        return InstalledObjects.crds().stream()
                 .map(crd -> new CrdStatus(
                         crd.name(),
                         installed

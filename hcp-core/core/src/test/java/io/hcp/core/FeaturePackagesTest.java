@@ -36,7 +36,7 @@ class FeaturePackagesTest {
             Map.entry("adoption", "OpenAdoption"),
             Map.entry(
                     "certificates",
-                    "AuthoritySteps CertificateStatus CertificateSteps NamedCertificates SecretExposure ServedCertificates WithdrawnTrust"),
+                    "CaSteps CertificateStatus CertificateSteps NamedCertificates SecretExposure ServedCertificates WithdrawnTrust"),
             Map.entry("consistency", "DataCheck"),
             Map.entry("credentials", "CredentialReconciler SupersededTokens TenantCredentials"),
             Map.entry("datastore", "ClusterDataStores DataStoreReconciler DataStoreSteps StoreTenants"),
@@ -47,7 +47,7 @@ class FeaturePackagesTest {
                     "ChosenNames EgressChoice EndpointPlanner EndpointSteps PublishedEndpoint ServiceState"),
             Map.entry(
                     "etcd",
-                    "EtcdConnections EtcdPlanner EtcdRoll EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness ObservedMembers UnreadyMembers VolumeObstacles"),
+                    "EtcdConnections EtcdPlanner EtcdRoll EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness ObservedMembers UnreadyMembers VolumeBlockers"),
             Map.entry("manifests", "ManifestSteps"),
             Map.entry("operation", "ChangeRequests Requests"),
             Map.entry("probe", "ProbeResult QuotaSteps StoredAmount TenantProbe"),

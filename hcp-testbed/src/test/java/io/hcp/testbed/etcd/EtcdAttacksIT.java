@@ -65,7 +65,7 @@ class EtcdAttacksIT {
                         authority, "--auto-compaction-mode=periodic", "--auto-compaction-retention=5m");
                 EtcdClient root = process.subject().as("root")) {
             process.subject().enableAuth();
-            assertThat(EtcdIsolationCheck.obstacles(root, List.of(process.endpoint())))
+            assertThat(EtcdIsolationCheck.blockers(root, List.of(process.endpoint())))
                     .isEmpty();
             new EtcdTenancy(root, ATTACKER).ensure();
             new EtcdTenancy(root, NAME).ensure();

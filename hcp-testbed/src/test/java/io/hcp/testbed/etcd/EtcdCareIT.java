@@ -176,7 +176,7 @@ class EtcdCareIT {
             raise(one, damaged);
             List<URI> endpoints = List.of(one.endpoint(), two.endpoint(), next.endpoint());
 
-            assertThat(EtcdIsolationCheck.obstacles(etcd, List.of(one.endpoint())))
+            assertThat(EtcdIsolationCheck.blockers(etcd, List.of(one.endpoint())))
                     .extracting(Obstacle::remedy)
                     .contains(REPLACE);
             assertThatThrownBy(() -> EtcdSpace.reclaim(etcd, List.of(one.endpoint(), two.endpoint(), three.endpoint())))

@@ -28,7 +28,7 @@ class EtcdGateTest {
 
     private List<Obstacle> obstacles() {
         try (EtcdClient root = subject.as("root")) {
-            return EtcdIsolationCheck.obstacles(root, subject.endpoints());
+            return EtcdIsolationCheck.blockers(root, subject.endpoints());
         }
     }
 

@@ -59,7 +59,7 @@ class EtcdSpaceTest {
     @Test
     void reclaim_storeIsFull_takesWritesAgain() {
         fill();
-        assertThat(EtcdIsolationCheck.obstacles(root, etcd.endpoints()))
+        assertThat(EtcdIsolationCheck.blockers(root, etcd.endpoints()))
                 .isNotEmpty()
                 .allSatisfy(obstacle -> {
                     assertThat(obstacle.problem()).isEqualTo("etcd has exceeded its quota and rejects writes");
@@ -67,7 +67,7 @@ class EtcdSpaceTest {
                 });
         long unused = root.keys().delete(KeyRange.all());
         assertThat(EtcdSpace.reclaim(root, etcd.endpoints())).isPositive();
-        assertThat(EtcdIsolationCheck.obstacles(root, etcd.endpoints())).isEmpty();
+        assertThat(EtcdIsolationCheck.blockers(root, etcd.endpoints())).isEmpty();
         assertThat(put(1)).isPositive();
     }
 

@@ -95,12 +95,12 @@ public record Ports(int etcdClient, int etcdPeer, int apiServer, int controllerM
     }
 
     /** Returns a copy with the API server port and the Konnectivity agent port from the spec, if it sets them. */
-    public Ports asWanted(TenantControlPlane wanted) {
-        Ports asked = wanted.networkProfile()
+    public Ports asDesired(TenantControlPlane desired) {
+        Ports asked = desired.networkProfile()
                 .port()
                 .map(port -> withApiServer(port.number()))
                 .orElse(this);
-        return wanted.addons()
+        return desired.addons()
                 .konnectivityPort()
                 .map(port -> asked.withAgents(port.number()))
                 .orElse(asked);

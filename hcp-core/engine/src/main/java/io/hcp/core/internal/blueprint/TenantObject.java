@@ -57,7 +57,7 @@ public record TenantObject(String collection, String name, String json, Existing
     }
 
     /** Returns a copy that overwrites an existing object. */
-    public TenantObject asMended() {
+    public TenantObject asRepaired() {
         return new TenantObject(collection, name, json);
     }
 

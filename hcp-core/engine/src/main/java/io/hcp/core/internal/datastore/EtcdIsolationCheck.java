@@ -62,40 +62,40 @@ public final class EtcdIsolationCheck {
      *
      * @param etcd a client that is authenticated by certificate, as a user with the role {@code root}
      */
-    public static List<Obstacle> obstacles(EtcdClient etcd, List<URI> endpoints) {
-        List<Obstacle> obstacles = new ArrayList<>();
+    public static List<Obstacle> blockers(EtcdClient etcd, List<URI> endpoints) {
+        List<Obstacle> blockers = new ArrayList<>();
         if (!etcd.auth().isEnabled()) {
-            obstacles.add(obstacle(
+            blockers.add(blocker(
                     "the etcd at " + endpoints.get(0) + " has authentication disabled",
                     "create user root with role root, and run etcdctl auth enable"));
         }
         Map<URI, MemberStatus> members = statuses(etcd, endpoints);
         members.forEach((endpoint, member) -> {
             if (!isSafe(member.version())) {
-                obstacles.add(obstacle(
+                blockers.add(blocker(
                         "etcd " + member.version() + " at " + endpoint
                                 + " has known vulnerabilities that let a tenant access other tenants' data",
                         "upgrade it to 3.5.33, 3.6.14, 3.7.1 or a later release"));
             }
         });
-        etcd.cluster().alarms().stream().map(EtcdIsolationCheck::obstacle).forEach(obstacles::add);
+        etcd.cluster().alarms().stream().map(EtcdIsolationCheck::blocker).forEach(blockers::add);
         long changes = members.values().stream()
                 .mapToLong(MemberStatus::revision)
                 .max()
                 .orElse(0);
         if (changes > MANY_CHANGES && remembers(etcd, changes - MANY_CHANGES)) {
-            obstacles.add(obstacle(
+            blockers.add(blocker(
                     "the etcd at " + endpoints.get(0) + " has not compacted its last " + MANY_CHANGES + " revisions",
                     "start its members with --auto-compaction-mode=periodic and --auto-compaction-retention=5m"));
         }
-        return obstacles;
+        return blockers;
     }
 
     /**
      * Returns an early warning, with a remedy, if a member's database file is close to the quota. Empty if there is
      * enough space, or if the etcd version does not report its quota.
      *
-     * @param etcd as for {@link #obstacles}
+     * @param etcd as for {@link #blockers}
      */
     public static Optional<String> shortage(EtcdClient etcd, List<URI> endpoints) {
         return statuses(etcd, endpoints).values().stream()
@@ -146,7 +146,7 @@ public final class EtcdIsolationCheck {
         }
     }
 
-    private static Obstacle obstacle(Alarm alarm) {
+    private static Obstacle blocker(Alarm alarm) {
         return switch (alarm.kind()) {
             case NO_SPACE ->
                 new Obstacle(
@@ -154,7 +154,7 @@ public final class EtcdIsolationCheck {
                         "etcd has exceeded its quota and rejects writes",
                         "delete unneeded objects, and call defragment() on the datastore; with the Kubernetes backend, the operator or maintain() defragments it automatically");
             case CORRUPT ->
-                obstacle(
+                blocker(
                         alarm.memberId() == 0 // etcd 3.5 may not report which member is corrupt.
                                 ? "the data of an etcd member differs from that of the other members"
                                 : "the data of etcd member %x differs from that of the other members"
@@ -163,7 +163,7 @@ public final class EtcdIsolationCheck {
         };
     }
 
-    private static Obstacle obstacle(String problem, String remedy) {
+    private static Obstacle blocker(String problem, String remedy) {
         return new Obstacle(ErrorKind.BLOCKED, problem, remedy);
     }
 }

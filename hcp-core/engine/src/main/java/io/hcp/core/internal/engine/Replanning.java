@@ -8,7 +8,7 @@ import io.hcp.api.spi.PreparedPlan;
 import io.hcp.core.internal.execute.Recovery;
 import io.hcp.core.internal.execute.StepExecutor;
 import io.hcp.core.internal.gateway.Lease;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.StepTitles;
 import java.util.Optional;
 
@@ -54,7 +54,7 @@ final class Replanning implements StepExecutor, Recovery {
                 ? Optional.of((begun ? request.begun() : request).plan(tenant))
                 : planned.recover(failure, lease);
         other.ifPresent(work -> {
-            Obstacles.requireNone(work.plan().obstacles());
+            Blockers.requireNone(work.plan().obstacles());
             planned = work;
         });
         return other;

@@ -8,7 +8,7 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.api.spi.ChangeRequest;
 import io.hcp.api.spi.PreparedPlan;
 import io.hcp.core.internal.gateway.Lease;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import java.util.EnumSet;
@@ -180,7 +180,7 @@ record Request(
         approved.filter(plan -> !isApproved(plan, planned.plan())).ifPresent(plan -> {
             throw stale();
         });
-        Obstacles.requireNone(planned.plan().obstacles());
+        Blockers.requireNone(planned.plan().obstacles());
         return planned;
     }
 

@@ -42,9 +42,9 @@ public interface TenantRotation {
      * @param rotation the sequence number of the rotation that the request started or changed
      * @param repeated whether this request did nothing, because an earlier custom resource with the same name and
      *     content had already been processed
-     * @param takenBack whether that rotation has since been rolled back
+     * @param rolledBack whether that rotation has since been rolled back
      */
-    record Effect(int rotation, boolean repeated, boolean takenBack) {}
+    record Effect(int rotation, boolean repeated, boolean rolledBack) {}
 
     /** Returns the plan that the next reconcile would execute after {@link #start}. Changes nothing. */
     Plan plan(Rotation rotation);

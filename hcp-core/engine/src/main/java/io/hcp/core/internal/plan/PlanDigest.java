@@ -36,9 +36,7 @@ public final class PlanDigest {
         }
         add(
                 "obstacles",
-                plan.obstacles().stream()
-                        .map(obstacle -> obstacle.kind().name())
-                        .toList());
+                plan.obstacles().stream().map(blocker -> blocker.kind().name()).toList());
     }
 
     /** Returns the digest. Nothing may be added afterwards. */

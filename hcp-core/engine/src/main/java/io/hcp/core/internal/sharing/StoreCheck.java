@@ -13,7 +13,7 @@ import io.hcp.core.internal.datastore.EtcdIsolationCheck;
 import io.hcp.core.internal.datastore.EtcdSpace;
 import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.DataStores;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.time.Time;
 import java.net.URI;
 import java.time.Instant;
@@ -100,16 +100,16 @@ public record StoreCheck(DataStores stores, DataStore store) {
     }
 
     private void requirePostgresql() {
-        List<Obstacle> obstacles = new ArrayList<>();
+        List<Obstacle> blockers = new ArrayList<>();
         try (PostgresqlClient administrator = stores.database(store)) {
             PostgresqlClient.Server server = administrator.server();
             if (server.version() < EARLIEST) {
-                obstacles.add(obstacle(
+                blockers.add(blocker(
                         "runs unsupported PostgreSQL version " + server.version(),
                         "upgrade it to " + EARLIEST + " or a later version"));
             }
             if (!server.mayCreate()) {
-                obstacles.add(obstacle(
+                blockers.add(blocker(
                         "does not let the administrator create roles and databases",
                         "give that role CREATEROLE and CREATEDB"));
             }
@@ -117,17 +117,17 @@ public record StoreCheck(DataStores stores, DataStore store) {
             administrator
                     .tryLogin(probeLogin.address(), probeLogin.password())
                     .map(this::loginRefused)
-                    .ifPresent(obstacles::add);
+                    .ifPresent(blockers::add);
         }
-        Obstacles.requireNone(obstacles);
+        Blockers.requireNone(blockers);
     }
 
     private Obstacle loginRefused(String answer) {
         return StoreServer.hasPasswords(store)
-                ? obstacle(
+                ? blocker(
                         "does not authenticate tenants by their passwords: " + answer,
                         "add \"hostssl all all all scram-sha-256\" to pg_hba.conf above any other matching line")
-                : obstacle(
+                : blocker(
                         "does not accept certificates signed by the CA in Secret \"%s\": %s"
                                 .formatted(StoreServer.of(store).signer(), answer),
                         "add the Secret's tls.crt to the server's ssl_ca_file, add \"hostssl all all all cert\" to pg_hba.conf above any other matching line, and reload the server");
@@ -150,25 +150,25 @@ public record StoreCheck(DataStores stores, DataStore store) {
         return conditions;
     }
 
-    private Obstacle obstacle(String what, String remedy) {
+    private Obstacle blocker(String what, String remedy) {
         return new Obstacle(ErrorKind.BLOCKED, "datastore \"" + store.name() + "\" " + what, remedy);
     }
 
     private void requireEtcd() {
-        List<Obstacle> obstacles = new ArrayList<>();
+        List<Obstacle> blockers = new ArrayList<>();
         try (EtcdClient administrator = stores.connect(store)) {
-            obstacles.addAll(EtcdIsolationCheck.obstacles(administrator, endpoints()));
+            blockers.addAll(EtcdIsolationCheck.blockers(administrator, endpoints()));
             // Listing the users fails if the administrator lacks the permission to manage users.
             Set<String> unused = administrator.auth().users();
         }
         if (!acceptsTenants()) {
-            obstacles.add(new Obstacle(
+            blockers.add(new Obstacle(
                     ErrorKind.BLOCKED,
                     "datastore \"%s\" does not accept certificates signed by the CA in Secret \"%s\""
                             .formatted(store.name(), StoreServer.of(store).signer()),
                     "add the Secret's tls.crt to etcd's --trusted-ca-file, and restart the members"));
         }
-        Obstacles.requireNone(obstacles);
+        Blockers.requireNone(blockers);
     }
 
     /**

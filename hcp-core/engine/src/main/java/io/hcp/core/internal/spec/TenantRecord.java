@@ -76,14 +76,14 @@ public record TenantRecord(
     /**
      * Returns the stored state that a tenant will have once a spec is applied.
      *
-     * @param wanted the desired spec, with defaults resolved
+     * @param desired the desired spec, with defaults resolved
      * @param known the current state; if empty, the result has only the ports that the spec sets
      */
-    public static TenantRecord planned(TenantControlPlane wanted, Optional<TenantRecord> known) {
-        TenantRecord before = known.orElseGet(() -> of(wanted, Ports.UNASSIGNED));
-        return before.withSpec(wanted)
-                .withPorts(before.ports().asWanted(wanted))
-                .withEncryption(before.encryption().with(wanted.kubernetes().encryptionAtRest()));
+    public static TenantRecord planned(TenantControlPlane desired, Optional<TenantRecord> known) {
+        TenantRecord before = known.orElseGet(() -> of(desired, Ports.UNASSIGNED));
+        return before.withSpec(desired)
+                .withPorts(before.ports().asDesired(desired))
+                .withEncryption(before.encryption().with(desired.kubernetes().encryptionAtRest()));
     }
 
     public TenantRecord withSpec(TenantControlPlane changed) {

@@ -7,7 +7,7 @@ import io.hcp.core.internal.cluster.adoption.ClusterAdoption;
 import io.hcp.core.internal.cluster.adoption.HandBackSteps;
 import io.hcp.core.internal.cluster.adoption.KamajiObjects;
 import io.hcp.core.internal.cluster.adoption.KamajiRemoval;
-import io.hcp.core.internal.cluster.certificates.AuthoritySteps;
+import io.hcp.core.internal.cluster.certificates.CaSteps;
 import io.hcp.core.internal.cluster.certificates.CertificateRenewal;
 import io.hcp.core.internal.cluster.certificates.CertificateStatus;
 import io.hcp.core.internal.cluster.certificates.CertificateSteps;
@@ -113,8 +113,8 @@ final class TenantFeatures implements ManagedTenant {
         var encryption = new EncryptionKeySteps(b.names, b.cache, b.renderer, b.dataRecords);
 
         var provided = new ProvidedSecrets(b.cluster, b.time);
-        var authorities = new AuthoritySteps(
-                b.names, b.cache, b.renderer, b.certificates, provided, b.stores, b.clock, b.dataRecords);
+        var authorities =
+                new CaSteps(b.names, b.cache, b.renderer, b.certificates, provided, b.stores, b.clock, b.dataRecords);
         certificateStatus = new CertificateStatus(b.resource, b.cache, b.certificates, b.status, b.clock);
         renewal = new CertificateRenewal(b.resource, b.cache, b.certificates, b.clock, b.namespace.renewal());
         var certificates = new CertificateSteps(b.renderer, b.certificates, certificateStatus, b.journal, b.clock);

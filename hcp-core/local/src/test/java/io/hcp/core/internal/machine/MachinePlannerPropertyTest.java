@@ -125,7 +125,7 @@ class MachinePlannerPropertyTest {
         TenantModel model = new TenantModel();
         if (flip()) {
             TenantControlPlane spec = seed.oneOf(DESIRED);
-            TenantRecord record = TenantRecord.of(spec, TenantModel.PORTS.asWanted(spec));
+            TenantRecord record = TenantRecord.of(spec, TenantModel.PORTS.asDesired(spec));
             record = flip() ? record.asBootstrapped() : record;
             record = flip() ? record.withEncryption(SECRETS) : record;
             model.record = Optional.of(flip() ? record.asDeleting() : record);

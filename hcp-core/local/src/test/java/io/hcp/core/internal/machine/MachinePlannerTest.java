@@ -11,7 +11,7 @@ import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.fixture.Goldens;
 import io.hcp.core.internal.blueprint.Blueprint;
-import io.hcp.core.internal.machine.state.MachineObstacles;
+import io.hcp.core.internal.machine.state.MachineBlockers;
 import io.hcp.core.internal.machine.state.ObservedMachineTenant;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
@@ -241,7 +241,7 @@ class MachinePlannerTest {
     @Test
     void apply_littleSpaceForNewDatastore_isAnObstacle() {
         TenantModel fresh = new TenantModel();
-        fresh.usableBytes = MachineObstacles.LEAST_USABLE_BYTES - 1;
+        fresh.usableBytes = MachineBlockers.LEAST_USABLE_BYTES - 1;
 
         assertObstacles(
                 fresh.plan(ACME),
@@ -260,7 +260,7 @@ class MachinePlannerTest {
     @Test
     void apply_justEnoughSpaceForNewDatastore_continues() {
         TenantModel fresh = new TenantModel();
-        fresh.usableBytes = MachineObstacles.LEAST_USABLE_BYTES;
+        fresh.usableBytes = MachineBlockers.LEAST_USABLE_BYTES;
 
         assertObstacles(fresh.plan(ACME));
     }

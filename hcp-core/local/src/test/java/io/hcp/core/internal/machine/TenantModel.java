@@ -214,7 +214,7 @@ final class TenantModel {
         TenantRecord before = record.orElseGet(() -> TenantRecord.of(desired, PORTS));
         record = Optional.of(new TenantRecord(
                 desired,
-                before.ports().asWanted(desired),
+                before.ports().asDesired(desired),
                 before.encryption(),
                 before.renderRevision(),
                 before.servedVersion(),

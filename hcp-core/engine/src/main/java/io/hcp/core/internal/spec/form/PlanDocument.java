@@ -34,7 +34,7 @@ public final class PlanDocument {
         tree.put("steps", plan.steps().stream().map(PlanDocument::step).toList());
         tree.put(
                 "obstacles",
-                plan.obstacles().stream().map(PlanDocument::obstacle).toList());
+                plan.obstacles().stream().map(PlanDocument::blocker).toList());
         tree.put("wanted", TenantSchema.TENANT.write(plan.wanted()));
         return tree;
     }
@@ -58,11 +58,11 @@ public final class PlanDocument {
         return tree;
     }
 
-    private static Map<String, Object> obstacle(Obstacle obstacle) {
+    private static Map<String, Object> blocker(Obstacle blocker) {
         Map<String, Object> tree = new LinkedHashMap<>();
-        tree.put("kind", obstacle.kind().name());
-        tree.put("problem", obstacle.problem());
-        tree.put("remedy", obstacle.remedy());
+        tree.put("kind", blocker.kind().name());
+        tree.put("problem", blocker.problem());
+        tree.put("remedy", blocker.remedy());
         return tree;
     }
 

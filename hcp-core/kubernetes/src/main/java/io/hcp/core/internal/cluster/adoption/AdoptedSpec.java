@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * tokens and stored objects depend on certain settings, so these settings must keep the values that they have under
  * Kamaji. No I/O.
  *
- * @param running the tenant as Kamaji runs it; {@link KamajiObstacles} must find no blocker for it
+ * @param running the tenant as Kamaji runs it; {@link KamajiBlockers} must find no blocker for it
  */
 public record AdoptedSpec(KamajiTenant running) {
 

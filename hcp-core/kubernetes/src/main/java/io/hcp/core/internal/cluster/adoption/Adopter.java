@@ -20,7 +20,7 @@ import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.datastore.StoreServer;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.sharing.StoreCheck;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -44,7 +44,7 @@ public record Adopter(
     /** Plans the adoption of a Kamaji tenant that the library has not changed yet. */
     ClusterPlan toStart(TenantControlPlane submitted, StoredTenant stored) {
         KamajiTenant running = kamaji.read();
-        List<Obstacle> blockers = new ArrayList<>(KamajiObstacles.of(running));
+        List<Obstacle> blockers = new ArrayList<>(KamajiBlockers.of(running));
         if (stored.resource().isPresent() || !stored.secrets().secrets().isEmpty()) {
             blockers.add(new Obstacle(
                     ErrorKind.BLOCKED,
@@ -62,7 +62,7 @@ public record Adopter(
                 begin(spec, stored),
                 PlanKind.APPLY,
                 running.flagsMissingIn(desired.deployment()),
-                Obstacles.list(takenNames(desired, stored.secrets().names()), missingData(spec)));
+                Blockers.list(takenNames(desired, stored.secrets().names()), missingData(spec)));
     }
 
     private TenantControlPlane resolve(
@@ -123,7 +123,7 @@ public record Adopter(
                 throw OpenAdoption.unfinished(open.resource(), open.stage()).asException();
             case ADOPTING -> toResume(kind, submitted, open);
             case ADOPTED -> {
-                Obstacles.requireNone(Obstacles.list(open.lostCa(kamaji).or(open::lacksKeys)));
+                Blockers.requireNone(Blockers.list(open.lostCa(kamaji).or(open::lacksKeys)));
                 yield provisioner.plan(
                         kind, resolve(submitted, open.found(), open.saved()), open.found(), RequestedChanges.NONE);
             }
@@ -160,12 +160,11 @@ public record Adopter(
         Optional<Obstacle> blocker = open.stage() == AdoptionStage.CONFIRMED
                 ? Optional.of(OpenAdoption.unfinished(open.resource(), open.stage()))
                 : open.handBackBlocker(kamaji);
-        return planner.handBack(begin(open.resource().spec(), open.found()), Obstacles.list(blocker));
+        return planner.handBack(begin(open.resource().spec(), open.found()), Blockers.list(blocker));
     }
 
     ClusterPlan toConfirm(OpenAdoption open) {
-        return planner.confirm(
-                begin(open.resource().spec(), open.found()), Obstacles.list(open.notConfirmable(kamaji)));
+        return planner.confirm(begin(open.resource().spec(), open.found()), Blockers.list(open.notConfirmable(kamaji)));
     }
 
     private ClusterPlanBuilder begin(TenantControlPlane spec, StoredTenant stored) {

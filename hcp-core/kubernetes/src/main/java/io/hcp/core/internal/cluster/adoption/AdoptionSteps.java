@@ -3,7 +3,7 @@ package io.hcp.core.internal.cluster.adoption;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.BootstrapRoles;
 import io.hcp.core.internal.blueprint.TenantObject;
-import io.hcp.core.internal.cluster.certificates.AuthoritySteps;
+import io.hcp.core.internal.cluster.certificates.CaSteps;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.endpoint.EndpointSteps;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -20,7 +20,7 @@ import io.hcp.core.internal.cluster.state.TenantRenderer;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.view.ServiceView;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -41,7 +41,7 @@ public record AdoptionSteps(
         TenantRenderer renderer,
         ApiServers apiServers,
         ClusterDataStores stores,
-        AuthoritySteps authorities,
+        CaSteps authorities,
         EndpointSteps endpoint) {
     /**
      * How long pods keep serving after the Service has stopped selecting them, so that the change can reach all nodes.
@@ -64,7 +64,7 @@ public record AdoptionSteps(
             kamaji.pause(context.lease());
             if (SavedObjects.in(cache.secrets()).isEmpty() && cache.caSecret().isEmpty()) {
                 KamajiTenant running = kamaji.read();
-                Obstacles.requireNone(KamajiObstacles.of(running));
+                Blockers.requireNone(KamajiBlockers.of(running));
                 new AdoptedSpec(running).check(context.spec());
                 cache.put(kamaji.objects()
                         .create(

@@ -14,7 +14,7 @@ import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantAdoption;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -50,7 +50,7 @@ public record ClusterAdoption(UnderCluster cluster, TenantResourceClient resourc
     @Override
     public void start(TenantControlPlane submitted) {
         Plan plan = plan(submitted);
-        Obstacles.requireNone(plan.obstacles());
+        Blockers.requireNone(plan.obstacles());
         Optional<TenantResource> planned = resource.known();
         if (planned.isPresent()) {
             edit(planned.get(), object -> {
@@ -78,14 +78,14 @@ public record ClusterAdoption(UnderCluster cluster, TenantResourceClient resourc
     @Override
     public void confirm() {
         OpenAdoption open = requireOpen();
-        Obstacles.requireNone(adopter.toConfirm(open).plan().obstacles());
+        Blockers.requireNone(adopter.toConfirm(open).plan().obstacles());
         edit(open.resource(), AdoptionStage.CONFIRMED::on);
     }
 
     @Override
     public void handBack() {
         OpenAdoption open = requireOpen();
-        Obstacles.requireNone(adopter.toHandBack(open).plan().obstacles());
+        Blockers.requireNone(adopter.toHandBack(open).plan().obstacles());
         edit(open.resource(), AdoptionStage.RETURNING::on);
     }
     /**

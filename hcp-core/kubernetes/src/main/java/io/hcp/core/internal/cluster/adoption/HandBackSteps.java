@@ -12,7 +12,7 @@ import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.gateway.Lease;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.sharing.StorePart;
 import java.time.Duration;
@@ -151,7 +151,7 @@ public record HandBackSteps(
      */
     private Optional<KamajiTenant> saved() {
         OpenAdoption open = OpenAdoption.of(reader.read()).orElseThrow(resource::changedMeanwhile);
-        Obstacles.requireNone(Obstacles.list(open.handBackBlocker(kamaji)));
+        Blockers.requireNone(Blockers.list(open.handBackBlocker(kamaji)));
         return open.saved().filter(any -> open.hasTaken());
     }
 }

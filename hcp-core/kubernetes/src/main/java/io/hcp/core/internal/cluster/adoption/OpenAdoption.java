@@ -10,7 +10,7 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.StoredTenant;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.pki.Authority;
 import java.util.Optional;
 
@@ -143,7 +143,7 @@ public record OpenAdoption(AdoptionStage stage, TenantResource resource, StoredT
     Optional<Obstacle> lostCa(KamajiObjects kamaji) {
         TenantSecrets secrets = found.secrets();
         String secret = secrets.names().authority(Authority.CLUSTER);
-        return Obstacles.when(
+        return Blockers.when(
                 secrets.adoption().isPresent()
                         && secrets.clusterAuthority().isEmpty()
                         && kamaji.resource().isPresent()

@@ -16,14 +16,12 @@ public final class InstalledObjects {
 
     /** Returns the CRDs, followed by the ClusterRoles. */
     public static List<InstalledObject> all() {
-        return Stream.concat(definitions().stream(), Roles.all().stream()).toList();
+        return Stream.concat(crds().stream(), Roles.all().stream()).toList();
     }
 
     /** Returns the CRDs. */
-    public static List<InstalledObject> definitions() {
-        return Stream.concat(
-                        Stream.of(TenantDefinition.object(), StoreDefinition.object()),
-                        RequestDefinitions.all().stream())
+    public static List<InstalledObject> crds() {
+        return Stream.concat(Stream.of(TenantCrd.object(), DataStoreCrd.object()), RequestCrds.all().stream())
                 .toList();
     }
 }

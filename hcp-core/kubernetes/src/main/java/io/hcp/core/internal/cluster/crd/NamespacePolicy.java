@@ -32,9 +32,9 @@ public final class NamespacePolicy {
 
     /** Returns the policy, and the binding that enforces it in all namespaces. */
     public static List<InstalledObject> objects() {
-        Map<String, Object> namespaces = Definitions.ordered(
+        Map<String, Object> namespaces = Crds.ordered(
                 "resourceRules",
-                List.of(Definitions.ordered(
+                List.of(Crds.ordered(
                         "apiGroups",
                         List.of(""),
                         "apiVersions",
@@ -43,28 +43,25 @@ public final class NamespacePolicy {
                         List.of("DELETE"),
                         "resources",
                         List.of("namespaces"))));
-        Map<String, Object> policy = Definitions.ordered(
+        Map<String, Object> policy = Crds.ordered(
                 "failurePolicy",
                 "Fail",
                 "paramKind",
-                Definitions.ordered("apiVersion", TenantDefinition.GROUP + "/v1alpha1", "kind", "TenantControlPlane"),
+                Crds.ordered("apiVersion", TenantCrd.GROUP + "/v1alpha1", "kind", "TenantControlPlane"),
                 "matchConstraints",
                 namespaces,
                 "validations",
-                List.of(Definitions.ordered("expression", HARMLESS, "messageExpression", MESSAGE)));
-        Map<String, Object> binding = Definitions.ordered(
+                List.of(Crds.ordered("expression", HARMLESS, "messageExpression", MESSAGE)));
+        Map<String, Object> binding = Crds.ordered(
                 "policyName",
                 NAME,
                 "validationActions",
                 List.of("Deny"),
                 "paramRef",
-                Definitions.ordered("selector", Map.of(), "parameterNotFoundAction", "Allow"));
+                Crds.ordered("selector", Map.of(), "parameterNotFoundAction", "Allow"));
         return List.of(
-                InstalledObject.of(API, "ValidatingAdmissionPolicy", NAME, Definitions.ordered("spec", policy)),
+                InstalledObject.of(API, "ValidatingAdmissionPolicy", NAME, Crds.ordered("spec", policy)),
                 InstalledObject.of(
-                        API,
-                        "ValidatingAdmissionPolicyBinding",
-                        NAME + "-binding",
-                        Definitions.ordered("spec", binding)));
+                        API, "ValidatingAdmissionPolicyBinding", NAME + "-binding", Crds.ordered("spec", binding)));
     }
 }

@@ -42,9 +42,8 @@ public final class OperatorRoles {
     }
 
     private static Rule[] cluster() {
-        List<String> definitions = InstalledObjects.definitions().stream()
-                .map(InstalledObject::name)
-                .toList();
+        List<String> crds =
+                InstalledObjects.crds().stream().map(InstalledObject::name).toList();
         return Stream.concat(
                         Stream.of(Roles.cluster()),
                         Stream.of(
@@ -52,7 +51,7 @@ public final class OperatorRoles {
                                 new Rule(
                                         "apiextensions.k8s.io",
                                         List.of("customresourcedefinitions"),
-                                        definitions,
+                                        crds,
                                         List.of("get"))))
                 .toArray(Rule[]::new);
     }

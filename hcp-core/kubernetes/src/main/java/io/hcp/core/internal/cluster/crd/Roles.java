@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 final class Roles {
     private static final String RBAC = "rbac.authorization.k8s.io";
     private static final String AGGREGATE = RBAC + "/aggregate-to-";
-    private static final String TENANTS = TenantDefinition.PLURAL;
-    private static final String STORES = StoreDefinition.PLURAL;
+    private static final String TENANTS = TenantCrd.PLURAL;
+    private static final String STORES = DataStoreCrd.PLURAL;
 
     /**
      * The verbs for objects that the library writes with server-side apply. An apply that creates an object needs both
@@ -39,7 +39,7 @@ final class Roles {
     }
 
     static InstalledObject view(String name) {
-        return role(name, rule(TenantDefinition.GROUP, kinds(), List.of("get", "list", "watch")))
+        return role(name, rule(TenantCrd.GROUP, kinds(), List.of("get", "list", "watch")))
                 .labelled(AGGREGATE + "view");
     }
 
@@ -47,10 +47,10 @@ final class Roles {
         return role(
                         name,
                         rule(
-                                TenantDefinition.GROUP,
+                                TenantCrd.GROUP,
                                 kinds(),
                                 List.of("create", "update", "patch", "delete", "deletecollection")),
-                        rule(TenantDefinition.GROUP, List.of(TENANTS + "/scale"), List.of("get", "update", "patch")))
+                        rule(TenantCrd.GROUP, List.of(TENANTS + "/scale"), List.of("get", "update", "patch")))
                 .labelled(AGGREGATE + "edit");
     }
 
@@ -81,24 +81,15 @@ final class Roles {
 
     static Rule[] namespace() {
         return new Rule[] {
-            rule(
-                    TenantDefinition.GROUP,
-                    List.of(TENANTS),
-                    List.of("get", "list", "watch", "create", "update", "delete")),
-            rule(
-                    TenantDefinition.GROUP,
-                    List.of(STORES),
-                    List.of("get", "list", "watch", "create", "update", "delete")),
-            rule(TenantDefinition.GROUP, statuses(), List.of("update")),
+            rule(TenantCrd.GROUP, List.of(TENANTS), List.of("get", "list", "watch", "create", "update", "delete")),
+            rule(TenantCrd.GROUP, List.of(STORES), List.of("get", "list", "watch", "create", "update", "delete")),
+            rule(TenantCrd.GROUP, statuses(), List.of("update")),
             // Users create TenantSnapshots and TenantOperations, and the library executes them. The library also
             // creates TenantSnapshots itself, and deletes the oldest scheduled ones.
-            rule(TenantDefinition.GROUP, RequestDefinitions.PLURALS, List.of("get", "list", "watch", "update")),
-            rule(TenantDefinition.GROUP, List.of("tenantsnapshots"), List.of("create", "delete")),
-            rule(TenantDefinition.GROUP, List.of(RequestDefinitions.SCHEDULES), List.of("list", "watch")),
-            rule(
-                    TenantDefinition.GROUP,
-                    CredentialDefinitions.PLURALS,
-                    List.of("get", "list", "watch", "update", "delete")),
+            rule(TenantCrd.GROUP, RequestCrds.PLURALS, List.of("get", "list", "watch", "update")),
+            rule(TenantCrd.GROUP, List.of("tenantsnapshots"), List.of("create", "delete")),
+            rule(TenantCrd.GROUP, List.of(RequestCrds.SCHEDULES), List.of("list", "watch")),
+            rule(TenantCrd.GROUP, CredentialCrds.PLURALS, List.of("get", "list", "watch", "update", "delete")),
             // ConfigMaps hold the manifests that the library applies in tenant clusters.
             rule("", List.of("configmaps"), List.of("get")),
             // Secrets with CAs and keys are created, never applied. Annotating them needs the verb update.
@@ -134,9 +125,7 @@ final class Roles {
     }
 
     private static List<String> kinds() {
-        return with(
-                List.of(TENANTS, STORES, RequestDefinitions.SCHEDULES),
-                with(RequestDefinitions.PLURALS, CredentialDefinitions.PLURALS));
+        return with(List.of(TENANTS, STORES, RequestCrds.SCHEDULES), with(RequestCrds.PLURALS, CredentialCrds.PLURALS));
     }
 
     private static List<String> statuses() {

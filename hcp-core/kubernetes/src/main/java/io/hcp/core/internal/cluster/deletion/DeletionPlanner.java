@@ -18,8 +18,8 @@ import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.Irreversible;
-import io.hcp.core.internal.plan.Obstacles;
 import io.hcp.core.internal.plan.StepReasons;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -111,9 +111,9 @@ public record DeletionPlanner(
     private static List<Obstacle> blockers(ClusterPlanBuilder plan) {
         ObservedClusterTenant observed = plan.observed();
         String tenant = "tenant \"" + plan.spec().name() + "\"";
-        return Obstacles.list(
-                Obstacles.newerRules(observed.record()),
-                Obstacles.when(
+        return Blockers.list(
+                Blockers.newerRules(observed.record()),
+                Blockers.when(
                         observed.retainsData()
                                 && plan.spec().tenantId().isEmpty()
                                 && observed.retained().isEmpty(),
@@ -123,7 +123,7 @@ public record DeletionPlanner(
                                 + " lower-case letters and digits will do, starting with a letter"),
                 // The library rejects a spec with policy Snapshot and no recipient, but a user can store one with
                 // kubectl.
-                Obstacles.when(
+                Blockers.when(
                         observed.leavesSnapshot()
                                 && plan.spec().lifecycle().snapshotRecipient().isEmpty(),
                         ErrorKind.BLOCKED,

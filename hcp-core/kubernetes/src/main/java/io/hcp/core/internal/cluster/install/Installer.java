@@ -60,7 +60,7 @@ public final class Installer {
         List<InstallationStep> steps = Stream.concat(InstalledObjects.all().stream(), optional.stream())
                 .map(this::step)
                 .toList();
-        if (steps.stream().anyMatch(step -> step.found().isEmpty() && isDefinition(step.desiredObject()))) {
+        if (steps.stream().anyMatch(step -> step.found().isEmpty() && isCrd(step.desiredObject()))) {
             requireVersion();
         }
         steps.stream()
@@ -78,7 +78,7 @@ public final class Installer {
         return steps;
     }
 
-    private static boolean isDefinition(InstalledObject object) {
+    private static boolean isCrd(InstalledObject object) {
         return object.kind().equals("CustomResourceDefinition");
     }
 
@@ -116,7 +116,7 @@ public final class Installer {
     private Installation.Change execute(InstallationStep step, int attempts) {
         try {
             GenericKubernetesResource present = write(step);
-            if (isDefinition(step.desiredObject())) {
+            if (isCrd(step.desiredObject())) {
                 awaitServed(step.desiredObject(), present);
             }
             return step.change();
@@ -148,9 +148,8 @@ public final class Installer {
         }
     }
 
-    private static boolean isServed(InstalledObject desired, Optional<GenericKubernetesResource> definition) {
-        Map<String, Map<?, ?>> conditions =
-                definition.map(Installer::conditions).orElse(Map.of());
+    private static boolean isServed(InstalledObject desired, Optional<GenericKubernetesResource> crd) {
+        Map<String, Map<?, ?>> conditions = crd.map(Installer::conditions).orElse(Map.of());
         Map<?, ?> names = conditions.getOrDefault("NamesAccepted", Map.of());
         if ("False".equals(names.get("status"))) {
             throw new HcpException(
@@ -162,9 +161,9 @@ public final class Installer {
         return "True".equals(conditions.getOrDefault("Established", Map.of()).get("status"));
     }
 
-    private static Map<String, Map<?, ?>> conditions(GenericKubernetesResource definition) {
+    private static Map<String, Map<?, ?>> conditions(GenericKubernetesResource crd) {
         Map<String, Map<?, ?>> conditions = new HashMap<>();
-        if (definition.getAdditionalProperties().get("status") instanceof Map<?, ?> status
+        if (crd.getAdditionalProperties().get("status") instanceof Map<?, ?> status
                 && status.get("conditions") instanceof List<?> list) {
             for (Object element : list) {
                 Map<?, ?> condition = (Map<?, ?>) Objects.requireNonNull(element);

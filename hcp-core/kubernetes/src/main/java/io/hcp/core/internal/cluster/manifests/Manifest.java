@@ -7,13 +7,13 @@ package io.hcp.core.internal.cluster.manifests;
  * @param text YAML or JSON, which the API server parses; may contain secrets
  */
 record Manifest(String apiVersion, String kind, String namespace, String name, String text) {
-    boolean isDefinition() {
+    boolean isCrd() {
         return kind.equals("CustomResourceDefinition");
     }
 
     /** Whether other objects may depend on this object, so that it must be created first. */
     boolean isPrerequisite() {
-        return isDefinition() || kind.equals("Namespace");
+        return isCrd() || kind.equals("Namespace");
     }
 
     /** Returns kind, namespace and name, but no content. */

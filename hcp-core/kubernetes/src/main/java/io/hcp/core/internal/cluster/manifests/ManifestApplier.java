@@ -41,7 +41,7 @@ public final class ManifestApplier {
     private final Time time;
     private final long begun;
     private final Map<String, String> reconciled = new HashMap<>();
-    private long definitionsServedBy;
+    private long crdsServedBy;
 
     /**
      * Creates an applier for one pass over the manifests. The time limit of the pass starts with this call.
@@ -54,7 +54,7 @@ public final class ManifestApplier {
         this.discovery = new ApiDiscovery(api);
         this.time = time;
         this.begun = time.nanoTime();
-        this.definitionsServedBy = begun;
+        this.crdsServedBy = begun;
     }
 
     /**
@@ -134,7 +134,7 @@ public final class ManifestApplier {
         requireWithin(LONGEST_APPLY);
         StepActivity.show(manifest + " of " + set);
         boolean unused = time.until(
-                time.left(definitionsServedBy), () -> discovery.path(manifest).isPresent());
+                time.left(crdsServedBy), () -> discovery.path(manifest).isPresent());
         String path = discovery
                 .path(manifest)
                 .orElseThrow(
@@ -157,8 +157,8 @@ public final class ManifestApplier {
                     "the tenant answered " + (secret ? String.valueOf(answer.code()) : answer.problem()),
                     "correct the manifest; kubectl apply --server-side --dry-run=server in the tenant shows the whole answer");
         }
-        if (manifest.isDefinition()) {
-            definitionsServedBy = time.nanoTime() + UNTIL_SERVED.toNanos();
+        if (manifest.isCrd()) {
+            crdsServedBy = time.nanoTime() + UNTIL_SERVED.toNanos();
         }
     }
 

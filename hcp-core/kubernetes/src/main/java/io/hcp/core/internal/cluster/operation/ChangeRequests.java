@@ -91,7 +91,7 @@ public record ChangeRequests(
         Effect effect = rotation.start(
                 Documents.read(RotationSchemas.ROTATION, request.object().object("spec", ROTATE)), id);
         int number = effect.rotation();
-        if (effect.takenBack()) {
+        if (effect.rolledBack()) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "rotation " + number + " was rolled back",

@@ -57,7 +57,7 @@ public record ProbeResult(boolean reached, int missed, Optional<Condition> condi
      */
     public List<TenantObject> repairing(List<TenantObject> objects) {
         return objects.stream()
-                .map(object -> changed.contains(object) ? object.asMended() : object)
+                .map(object -> changed.contains(object) ? object.asRepaired() : object)
                 .toList();
     }
 

@@ -3,7 +3,7 @@ package io.hcp.core.internal.cluster.provisioning;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.BootstrapRoles;
 import io.hcp.core.internal.blueprint.TenantObject;
-import io.hcp.core.internal.cluster.certificates.AuthoritySteps;
+import io.hcp.core.internal.cluster.certificates.CaSteps;
 import io.hcp.core.internal.cluster.certificates.WithdrawnTrust;
 import io.hcp.core.internal.cluster.credentials.TenantCredentials;
 import io.hcp.core.internal.cluster.endpoint.EndpointSteps;
@@ -41,7 +41,7 @@ public record BootstrapSteps(
         ApiServers apiServers,
         TenantProbe probe,
         EtcdStart etcd,
-        AuthoritySteps authorities,
+        CaSteps authorities,
         TenantCredentials credentials) {
     static final String PUBLISH = "publish endpoint";
 

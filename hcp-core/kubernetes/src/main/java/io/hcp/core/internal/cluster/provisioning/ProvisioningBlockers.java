@@ -7,12 +7,12 @@ import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.endpoint.EndpointPlanner;
 import io.hcp.core.internal.cluster.etcd.EtcdPlanner;
 import io.hcp.core.internal.cluster.etcd.ObservedMembers;
-import io.hcp.core.internal.cluster.etcd.VolumeObstacles;
+import io.hcp.core.internal.cluster.etcd.VolumeBlockers;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +22,9 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
     List<Obstacle> toApply() {
         return fundamental()
                 .map(List::of)
-                .orElseGet(() -> Obstacles.list(
-                        Obstacles.restoring(observed().record()),
-                        Obstacles.newerRules(observed().record()),
+                .orElseGet(() -> Blockers.list(
+                        Blockers.restoring(observed().record()),
+                        Blockers.newerRules(observed().record()),
                         authorities(),
                         keys(),
                         datastore(),
@@ -37,7 +37,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
      * same name exists. The other checks are meaningless in these cases.
      */
     public Optional<Obstacle> fundamental() {
-        return Obstacles.deleting(
+        return Blockers.deleting(
                         name(),
                         observed(),
                         "call delete(\"" + name() + "\") or reconcile(...) to finish the deletion, then apply")
@@ -66,7 +66,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                         .isPresent()
                 ? Blueprint.RENDER_REVISION
                 : 2;
-        return Obstacles.when(
+        return Blockers.when(
                 observed().lost(),
                 ErrorKind.BLOCKED,
                 "the stored state of %s is lost: annotation %s of its TenantControlPlane is missing or damaged"
@@ -109,7 +109,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                         .store()
                         .filter(part -> part.filled() && part.own())
                         .isPresent();
-        return Obstacles.when(
+        return Blockers.when(
                 needed && !observed().hasAuthorities(),
                 ErrorKind.PKI_DAMAGED,
                 "the CA Secrets of " + tenant() + " are missing, but its datastore exists",
@@ -123,7 +123,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                 && ObservedMembers.of(observed(), name())
                         .filter(members -> members.set().replicas() < PodTopology.members(plan.spec()))
                         .isPresent();
-        return Obstacles.when(
+        return Blockers.when(
                 addsMembers
                         || observed().sharesKey()
                         || plan.reasons().toCreateKey().isPresent(),
@@ -134,7 +134,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
     }
 
     public Optional<Obstacle> keys() {
-        return Obstacles.damagedKeys(
+        return Blockers.damagedKeys(
                 name(),
                 observed().damagedKeys(),
                 "restore their Secrets from a backup; or restore a snapshot, either under another name or in place after you delete the damaged Secrets:"
@@ -155,6 +155,6 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
         }
         boolean hadVolumes =
                 !observed().volumes().recorded().isEmpty(); // Also true for a tenant recreated from kept data.
-        return expected || hadVolumes ? new VolumeObstacles(plan.spec(), observed()).lost() : Optional.empty();
+        return expected || hadVolumes ? new VolumeBlockers(plan.spec(), observed()).lost() : Optional.empty();
     }
 }

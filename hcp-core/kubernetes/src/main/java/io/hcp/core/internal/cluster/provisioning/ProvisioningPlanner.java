@@ -2,7 +2,7 @@ package io.hcp.core.internal.cluster.provisioning;
 
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
-import io.hcp.core.internal.cluster.certificates.AuthoritySteps;
+import io.hcp.core.internal.cluster.certificates.CaSteps;
 import io.hcp.core.internal.cluster.certificates.CertificateSteps;
 import io.hcp.core.internal.cluster.datastore.DataStoreSteps;
 import io.hcp.core.internal.cluster.encryption.EncryptionKeySteps;
@@ -23,7 +23,7 @@ import java.util.Set;
 /** Orders the steps of all features into a plan that creates, changes or repairs a tenant. Sends no request. */
 public record ProvisioningPlanner(
         SpecSteps spec,
-        AuthoritySteps authorities,
+        CaSteps authorities,
         EncryptionKeySteps encryption,
         EndpointPlanner endpoint,
         CertificateSteps certificates,

@@ -71,8 +71,8 @@ public record WorkloadWatch(
     private ClusterObject awaitWorkload(
             ClusterObject workload, Optional<StatefulSetView> etcd, Predicate<ClusterObject> done, long deadline) {
         Optional<ClusterObject> expected = cache.lastApplied(workload.id()).filter(ClusterObject::hasSpec);
-        Predicate<ClusterObject> isReplaced = found -> expected.isPresent()
-                && !expected.get().object("spec", "template").equals(found.object("spec", "template"));
+        Predicate<ClusterObject> isReplaced =
+                found -> expected.isPresent() && !template(expected.get()).equals(template(found));
         ClusterObject found = await(workload, etcd, done.or(isReplaced), deadline);
         if (isReplaced.test(found)) {
             cache.forgetApplied(); // The next plan starts from the templates as they are now.
@@ -82,6 +82,12 @@ public record WorkloadWatch(
                     "reconcile the tenant");
         }
         return found;
+    }
+
+    private static PodView template(ClusterObject workload) {
+        return workload.kind().equals(Kind.STATEFUL_SET)
+                ? new StatefulSetView(workload).template()
+                : new DeploymentView(workload).template();
     }
 
     @CanIgnoreReturnValue

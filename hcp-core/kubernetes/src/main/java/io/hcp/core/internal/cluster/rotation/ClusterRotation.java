@@ -67,7 +67,7 @@ public record ClusterRotation(
         RotationRules.check(written, schedule.available());
         Rotation rotation = written.withKeys(schedule.resolve(written.keys()));
         Optional<RotationState> open = last.filter(state -> !state.isDone());
-        if (open.filter(state -> state.takenBack() || !state.request().equals(rotation))
+        if (open.filter(state -> state.rolledBack() || !state.request().equals(rotation))
                 .isPresent()) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
@@ -104,7 +104,7 @@ public record ClusterRotation(
             Optional<RotationState> last = RotationText.of(secrets);
             Optional<Effect> before = request.flatMap(object -> last.flatMap(state -> state.served(object.key()))
                     .map(served ->
-                            new Effect(served.rotation(), !served.uid().equals(object.uid()), served.takenBack())));
+                            new Effect(served.rotation(), !served.uid().equals(object.uid()), served.rolledBack())));
             if (before.isPresent()) {
                 return before.get();
             }
@@ -169,7 +169,7 @@ public record ClusterRotation(
                         state.number(),
                         state.request().keys(),
                         state.stage(),
-                        state.takenBack(),
+                        state.rolledBack(),
                         state.isPaused(),
                         state.withdrawalAt(),
                         users(state, listing)));

@@ -55,12 +55,12 @@ final class OldKubelets {
         return "/api/v1/pods?fieldSelector=spec.nodeName%3D" + node;
     }
 
-    private static Set<String> select(TenantConnection api, String path, Predicate<Map<?, ?>> wanted, String field) {
+    private static Set<String> select(TenantConnection api, String path, Predicate<Map<?, ?>> matches, String field) {
         return api
                 .list(
                         path,
                         object -> Optional.of(Models.text(object, "metadata", field))
-                                .filter(any -> wanted.test(object)))
+                                .filter(any -> matches.test(object)))
                 .stream()
                 .flatMap(Optional::stream)
                 .collect(Collectors.toSet());

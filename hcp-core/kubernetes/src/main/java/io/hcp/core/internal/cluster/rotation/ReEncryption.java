@@ -50,8 +50,7 @@ public record ReEncryption(TenantConnection api) {
         List<EncryptedResource> desired =
                 resources.stream().map(EncryptedResource::of).toList();
         List<String> custom = api.listMetadata(
-                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions",
-                definition -> Models.text(definition, "metadata", "name"));
+                "/apis/apiextensions.k8s.io/v1/customresourcedefinitions", crd -> Models.text(crd, "metadata", "name"));
         Map<EncryptedResource, Served> served = served(desired);
         List<String> refused = custom.stream()
                 .filter(name -> desired.stream().anyMatch(one -> one.covers(EncryptedResource.of(name))))

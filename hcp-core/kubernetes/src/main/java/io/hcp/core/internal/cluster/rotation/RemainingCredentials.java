@@ -33,7 +33,7 @@ final class RemainingCredentials {
     /** Returns whether kubelets serve certificates from a CA that the rotation withdraws. */
     static boolean hasKubeletServingCertificates(RotationState state, TenantControlPlane spec) {
         return state.replaces(RotatedKey.CLUSTER_AUTHORITY)
-                && !state.takenBack()
+                && !state.rolledBack()
                 && spec.kubernetes()
                         .kubelet()
                         .configuration()
@@ -45,7 +45,7 @@ final class RemainingCredentials {
     private static List<String> afterRevocation(RotationState state, TenantRecord tenant) {
         RotationSchedule schedule = new RotationSchedule(tenant, Optional.empty());
         Set<RotatedKey> rotated = state.request().keys();
-        if (!state.request().revoke() || state.takenBack() || !rotated.containsAll(schedule.resolve(Set.of()))) {
+        if (!state.request().revoke() || state.rolledBack() || !rotated.containsAll(schedule.resolve(Set.of()))) {
             return List.of();
         }
         List<String> left = new ArrayList<>();

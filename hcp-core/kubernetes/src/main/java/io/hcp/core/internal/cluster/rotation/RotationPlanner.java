@@ -147,7 +147,7 @@ public record RotationPlanner(
             if (state.issuedAt().isEmpty()) {
                 plan.add(
                         steps.switchKeys(),
-                        state.takenBack() ? "the previous keys sign again" : "the new keys sign and encrypt");
+                        state.rolledBack() ? "the previous keys sign again" : "the new keys sign and encrypt");
                 rollouts.plan(plan, "new keys", false);
                 plan.add(steps.recordSwitch(), "the overlap begins");
             }

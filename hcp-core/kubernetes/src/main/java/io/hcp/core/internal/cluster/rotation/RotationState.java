@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  *
  * @param number the sequence number of the rotation, starting at 1
  * @param request the requested rotation, with all keys listed explicitly
- * @param takenBack whether the rotation is rolled back, so that the old keys stay and the new keys are withdrawn
+ * @param rolledBack whether the rotation is rolled back, so that the old keys stay and the new keys are withdrawn
  * @param issuedAt the time since which every replica signs with the keys that will stay
  * @param history the data that is kept after the rotation ends
  */
@@ -35,7 +35,7 @@ public record RotationState(
         int number,
         Rotation request,
         RotationStage stage,
-        boolean takenBack,
+        boolean rolledBack,
         Optional<Instant> issuedAt,
         History history) {
     /** Precedes what a rotation could not update, in the message of its condition. */
@@ -55,11 +55,11 @@ public record RotationState(
      *
      * @param key derived from the request's name and content
      * @param rotation the number of the rotation that the request started or changed
-     * @param takenBack whether that rotation has since been rolled back
+     * @param rolledBack whether that rotation has since been rolled back
      */
-    public record Served(String key, String uid, int rotation, boolean takenBack) {
+    public record Served(String key, String uid, int rotation, boolean rolledBack) {
         private Served afterTakingBack(int number) {
-            return new Served(key, uid, rotation, takenBack || rotation == number);
+            return new Served(key, uid, rotation, rolledBack || rotation == number);
         }
     }
 
@@ -162,17 +162,17 @@ public record RotationState(
 
     /** Returns an ID that is unique within the tenant, and that changes when the rotation is rolled back. */
     public String id() {
-        return number + (takenBack ? "-back" : "");
+        return number + (rolledBack ? "-back" : "");
     }
 
     /** Returns a copy in another stage. */
     public RotationState in(RotationStage next) {
-        return new RotationState(number, request, next, takenBack, issuedAt, history);
+        return new RotationState(number, request, next, rolledBack, issuedAt, history);
     }
 
     /** Returns a copy with {@code issuedAt} set. */
     public RotationState issued(Instant now) {
-        return new RotationState(number, request, stage, takenBack, Optional.of(now), history);
+        return new RotationState(number, request, stage, rolledBack, Optional.of(now), history);
     }
 
     /** Returns a copy that lists these items, for example nodes, as ones that the rotation could not update. */
@@ -213,11 +213,11 @@ public record RotationState(
     }
 
     private RotationState with(History changed) {
-        return new RotationState(number, request, stage, takenBack, issuedAt, changed);
+        return new RotationState(number, request, stage, rolledBack, issuedAt, changed);
     }
 
     private RotationState with(Rotation changed) {
-        return new RotationState(number, changed, stage, takenBack, issuedAt, history);
+        return new RotationState(number, changed, stage, rolledBack, issuedAt, history);
     }
 
     /** Returns a copy that pauses once the current stage is complete. */
@@ -249,7 +249,7 @@ public record RotationState(
      * they stay valid for the usual grace period. Otherwise they are withdrawn at once.
      */
     public RotationState reversed() {
-        if (takenBack) {
+        if (rolledBack) {
             return resumed();
         }
         requireNotWithdrawing("rolled back");
@@ -278,13 +278,13 @@ public record RotationState(
     /** Returns the tenant's {@code KeysRotated} condition. */
     public Condition condition() {
         String what = "rotation %d of %s%s"
-                .formatted(number, new TreeSet<>(request.keys()), takenBack ? ", rolled back," : "");
+                .formatted(number, new TreeSet<>(request.keys()), rolledBack ? ", rolled back," : "");
         if (isDone()) {
             String left = history.leftOver.isEmpty() ? "" : NOT_UPDATED + String.join(", ", history.leftOver);
             return new Condition(
                     Condition.KEYS_ROTATED,
                     Condition.Status.TRUE,
-                    takenBack ? "TakenBack" : "Done",
+                    rolledBack ? "TakenBack" : "Done",
                     what + " is done" + left);
         }
         String next = isPaused()

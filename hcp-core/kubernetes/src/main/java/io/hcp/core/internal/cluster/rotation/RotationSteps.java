@@ -128,13 +128,13 @@ public record RotationSteps(
         return ClusterStep.of("issue with new keys", KEY_CHANGE, context -> {
             RotationState before = store.expect(RotationStage.DISTRIBUTED, RotationStage.ISSUING);
             KeyGenerations.Change change =
-                    before.takenBack() ? KeyGenerations.Change.PROMOTE_OLDEST : KeyGenerations.Change.PROMOTE_NEWEST;
+                    before.rolledBack() ? KeyGenerations.Change.PROMOTE_OLDEST : KeyGenerations.Change.PROMOTE_NEWEST;
             RotationState state = store.replace(
                     context.lease(),
                     Optional.of(before),
                     before.in(RotationStage.ISSUING),
                     generations().change(change).texts());
-            changeEncryption(context, state, keys -> keys.preferring(state.number() + 1, !state.takenBack()));
+            changeEncryption(context, state, keys -> keys.preferring(state.number() + 1, !state.rolledBack()));
             return "the pods get the keys with their next rollout";
         });
     }

@@ -34,7 +34,7 @@ public final class RotationText {
         tree.put("number", state.number());
         tree.put("request", RotationSchemas.ROTATION.write(state.request()));
         tree.put("stage", state.stage().toString());
-        tree.put("takenBack", state.takenBack());
+        tree.put("takenBack", state.rolledBack());
         state.issuedAt().ifPresent(moment -> tree.put("issuedAt", moment.toString()));
         tree.put("begunAt", begunAt);
         tree.put(
@@ -53,7 +53,7 @@ public final class RotationText {
                 "rotation",
                 served.rotation(),
                 "takenBack",
-                served.takenBack()));
+                served.rolledBack()));
     }
 
     private static Served served(ClusterObject tree) {

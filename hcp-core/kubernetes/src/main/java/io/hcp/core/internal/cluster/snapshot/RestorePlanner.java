@@ -22,7 +22,7 @@ import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.Restoration;
@@ -121,8 +121,8 @@ public record RestorePlanner(
                                 && observed.record().isEmpty())
                         .map(part -> part.occupied(plan.spec().name())))
                 .map(List::of)
-                .orElseGet(() -> Obstacles.list(
-                        Obstacles.newerRules(observed.record()),
+                .orElseGet(() -> Blockers.list(
+                        Blockers.newerRules(observed.record()),
                         common.keys().filter(any -> !keys().hasKeysToImport(observed, head))));
     }
     /**

@@ -3,7 +3,7 @@ package io.hcp.core.internal.cluster.snapshot;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
-import io.hcp.core.internal.cluster.certificates.AuthoritySteps;
+import io.hcp.core.internal.cluster.certificates.CaSteps;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.encryption.EncryptionKeySteps;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
@@ -37,7 +37,7 @@ public record RestoreSteps(
         ObjectCache cache,
         ClusterJournal journal,
         SpecSteps spec,
-        AuthoritySteps authorities,
+        CaSteps authorities,
         EncryptionKeySteps encryptionKeys,
         KmsCoverage kms,
         EtcdConnections connections,

@@ -239,7 +239,7 @@ public final class ClusterJournal implements Journal {
      * once, unless requests to the management cluster are queued.
      */
     public void note(UnaryOperator<StatusFacts> change) {
-        boolean obstacle;
+        boolean hasNewBlocker;
         synchronized (this) {
             StatusFacts before = facts;
             facts = change.apply(before);
@@ -250,9 +250,9 @@ public final class ClusterJournal implements Journal {
                 return;
             }
             throttle.changed();
-            obstacle = facts.waiting().isPresent() && !facts.waiting().equals(before.waiting());
+            hasNewBlocker = facts.waiting().isPresent() && !facts.waiting().equals(before.waiting());
         }
-        if (obstacle && !cluster.isBusy()) {
+        if (hasNewBlocker && !cluster.isBusy()) {
             tryToFlush();
         } else {
             schedule();

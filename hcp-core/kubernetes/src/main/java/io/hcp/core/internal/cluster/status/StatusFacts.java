@@ -91,9 +91,9 @@ public record StatusFacts(
                 endpoint, published, version, replicas, updated, ready, selector, Optional.of(known), found, waiting);
     }
 
-    public StatusFacts withWaiting(Optional<Finding> obstacle) {
+    public StatusFacts withWaiting(Optional<Finding> blocker) {
         return new StatusFacts(
-                endpoint, published, version, replicas, updated, ready, selector, certificates, found, obstacle);
+                endpoint, published, version, replicas, updated, ready, selector, certificates, found, blocker);
     }
 
     StatusFacts with(Condition condition) {

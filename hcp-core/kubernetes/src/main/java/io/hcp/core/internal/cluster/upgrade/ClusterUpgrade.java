@@ -24,8 +24,8 @@ import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantUpgrade;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.Changes;
-import io.hcp.core.internal.plan.Obstacles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,13 +58,13 @@ public record ClusterUpgrade(
                                 .filter(UpgradeState::isInProgress)
                                 .map(open -> planner.of(PendingUpgrade.recorded(open), found))))
                 .plan();
-        List<Obstacle> obstacles = new ArrayList<>(plan.obstacles());
-        if (obstacles.isEmpty() && running.isEmpty() && state.isInProgress()) {
-            obstacles.addAll(preflight(tenantResource, found.secrets(), upgrade, state));
+        List<Obstacle> blockers = new ArrayList<>(plan.obstacles());
+        if (blockers.isEmpty() && running.isEmpty() && state.isInProgress()) {
+            blockers.addAll(preflight(tenantResource, found.secrets(), upgrade, state));
         }
         List<FieldChange> changes = Changes.between(
                 Optional.of(tenantResource.spec()), tenantResource.spec().withKubernetesVersion(upgrade.version()));
-        return new Plan(plan.kind(), plan.wanted(), changes, plan.steps(), obstacles, plan.apiGap(), plan.digest());
+        return new Plan(plan.kind(), plan.wanted(), changes, plan.steps(), blockers, plan.apiGap(), plan.digest());
     }
 
     private List<Obstacle> preflight(
@@ -106,7 +106,7 @@ public record ClusterUpgrade(
         if (!state.isInProgress()) {
             return;
         }
-        Obstacles.requireNone(plan(upgrade).obstacles());
+        Blockers.requireNone(plan(upgrade).obstacles());
         if (ready.getAsBoolean()) {
             try (Lease lease = cluster.acquire(reader.names().tenant() + ".upgrade")) {
                 resource.edit(lease, object -> {

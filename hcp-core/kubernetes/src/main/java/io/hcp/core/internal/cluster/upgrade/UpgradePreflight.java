@@ -41,11 +41,11 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
         Set<String> known = SpecValidator.problems(tenant, ClusterRules.ALL).stream()
                 .map(UpgradePreflight::subject)
                 .collect(Collectors.toCollection(HashSet::new));
-        List<Obstacle> obstacles = new ArrayList<>();
+        List<Obstacle> blockers = new ArrayList<>();
         for (KubernetesVersion version : path) {
             for (Problem problem : SpecValidator.problems(tenant.withKubernetesVersion(version), ClusterRules.ALL)) {
                 if (known.add(subject(problem))) {
-                    obstacles.add(new Obstacle(
+                    blockers.add(new Obstacle(
                             ErrorKind.INVALID_SPEC,
                             "Kubernetes %s does not accept %s: %s (%s)"
                                     .formatted(version.minorVersion(), problem.path(), problem.value(), problem.code()),
@@ -53,7 +53,7 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
                 }
             }
         }
-        return obstacles;
+        return blockers;
     }
 
     private static String subject(Problem problem) {
@@ -75,12 +75,12 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
                     "check its status, and upgrade once it is ready"));
         }
         TenantConnection api = apiServers.connect(pods.get(0).name());
-        List<Obstacle> obstacles =
+        List<Obstacle> blockers =
                 new ArrayList<>(kubelets(api, upgrade.version()).stream().toList());
         if (!upgrade.ignoreRemovedApis()) {
-            obstacles.addAll(removedApis(pods, api, upgrade.version()));
+            blockers.addAll(removedApis(pods, api, upgrade.version()));
         }
-        return obstacles;
+        return blockers;
     }
 
     /**

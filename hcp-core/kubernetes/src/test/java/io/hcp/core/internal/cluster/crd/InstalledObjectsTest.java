@@ -24,9 +24,9 @@ class InstalledObjectsTest {
     @Test
     void schema_everyField_isDescribedInOneLine() {
         List<String> without = new ArrayList<>();
-        undescribed(TenantDefinition.schema().tree(), "", without);
+        undescribed(TenantCrd.schema().tree(), "", without);
 
-        undescribed(StoreDefinition.schema().tree(), "", without);
+        undescribed(DataStoreCrd.schema().tree(), "", without);
 
         assertThat(without)
                 .as("fields without a description of one line")
@@ -53,7 +53,7 @@ class InstalledObjectsTest {
                 .map(ImmutableField::path)
                 .toList();
         for (String path : immutable) {
-            TenantDefinition.schema().at(path, field -> {
+            TenantCrd.schema().at(path, field -> {
                 assertThat(field.tree().get("x-kubernetes-validations"))
                         .as(path)
                         .asString()
@@ -63,13 +63,13 @@ class InstalledObjectsTest {
         }
         assertThat(immutable).hasSize(11);
         assertThat(DataStoreSchema.DATA_STORE.immutableFields())
-                .as("neither ChangeRules nor StoreDefinition keep a field of a DataStore")
+                .as("neither ChangeRules nor DataStoreCrd keep a field of a DataStore")
                 .isEmpty();
     }
 
     @Test
     void at_unknownField_isRejected() {
-        assertThatThrownBy(() -> TenantDefinition.schema().at("spec.pki.colour", field -> field))
+        assertThatThrownBy(() -> TenantCrd.schema().at("spec.pki.colour", field -> field))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("colour");
     }

@@ -1,6 +1,6 @@
 package io.hcp.core.internal.machine.deletion;
 
-import static io.hcp.core.internal.plan.Obstacles.when;
+import static io.hcp.core.internal.plan.Blockers.when;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.Component;
@@ -11,7 +11,7 @@ import io.hcp.core.internal.machine.process.ProcessPlanner;
 import io.hcp.core.internal.machine.process.ProcessSteps;
 import io.hcp.core.internal.machine.state.ObservedMachineTenant;
 import io.hcp.core.internal.machine.step.LocalStep;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.StepReasons;
 import io.hcp.core.internal.step.StepPlan;
 import io.hcp.core.internal.step.StepPlanBuilder;
@@ -67,7 +67,7 @@ public final class DeletionPlanner {
         return plan.build(
                 PlanKind.DELETE,
                 List.of(),
-                Obstacles.list(nameless(), retainedBefore(), unreadable()),
+                Blockers.list(nameless(), retainedBefore(), unreadable()),
                 Duration.ZERO,
                 digest -> observed.addTo(digest, Map.of()));
     }

@@ -7,8 +7,8 @@ import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.machine.process.MachineImpact;
 import io.hcp.core.internal.machine.process.ProcessPlanner;
 import io.hcp.core.internal.machine.process.ProcessSteps;
+import io.hcp.core.internal.machine.state.MachineBlockers;
 import io.hcp.core.internal.machine.state.MachineBlueprint;
-import io.hcp.core.internal.machine.state.MachineObstacles;
 import io.hcp.core.internal.machine.state.ObservedMachineTenant;
 import io.hcp.core.internal.machine.step.LocalStep;
 import io.hcp.core.internal.plan.Changes;
@@ -62,7 +62,7 @@ public final class ProvisioningPlanner {
         return plan.build(
                 kind,
                 Changes.between(observed.record().map(TenantRecord::spec), desired),
-                new MachineObstacles(desired, observed).toApply(),
+                new MachineBlockers(desired, observed).toApply(),
                 MachineImpact.apiDowntime(plan.planSteps(), observed),
                 digest -> observed.addTo(digest, digests));
     }

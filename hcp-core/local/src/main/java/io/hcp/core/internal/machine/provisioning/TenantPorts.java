@@ -43,7 +43,7 @@ public record TenantPorts(PortSpace space, Records records, Lease lease) {
             Optional<TenantRecord> known = stored.map(Stored::record);
             checkRequested(desired, known, choice);
             Ports assigned = known.map(TenantRecord::ports).orElseGet(() -> choose(desired, choice));
-            Ports ports = withTunnel(assigned, desired, choice).asWanted(desired);
+            Ports ports = withTunnel(assigned, desired, choice).asDesired(desired);
             TenantRecord before = known.orElseGet(() -> TenantRecord.of(desired, ports));
             TenantRecord next = change.apply(before.withSpec(desired).withPorts(ports));
             if (!known.equals(from) && !known.equals(Optional.of(next))) {

@@ -7,8 +7,8 @@ import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.machine.process.MachineImpact;
 import io.hcp.core.internal.machine.process.ProcessPlanner;
 import io.hcp.core.internal.machine.provisioning.ProvisioningSteps;
+import io.hcp.core.internal.machine.state.MachineBlockers;
 import io.hcp.core.internal.machine.state.MachineBlueprint;
-import io.hcp.core.internal.machine.state.MachineObstacles;
 import io.hcp.core.internal.machine.state.ObservedMachineTenant;
 import io.hcp.core.internal.machine.step.LocalStep;
 import io.hcp.core.internal.plan.StepReasons;
@@ -78,7 +78,7 @@ public final class RestorePlanner {
         return plan.build(
                 PlanKind.RESTORE,
                 List.of(),
-                new MachineObstacles(desired, observed)
+                new MachineBlockers(desired, observed)
                         .toRestore(restoration.head().tenant().encryption().keys()),
                 MachineImpact.apiDowntime(plan.planSteps(), observed),
                 digest -> observed.addTo(digest, digests));

@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Creates the Secrets of a tenant's CAs and service account key. Never overwrites an existing Secret. */
-public record AuthoritySteps(
+public record CaSteps(
         TenantNames names,
         ObjectCache cache,
         TenantRenderer renderer,

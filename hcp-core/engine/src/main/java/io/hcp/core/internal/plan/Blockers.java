@@ -16,23 +16,23 @@ import java.util.stream.Collectors;
  * The precondition checks that all backends share. A failed precondition is an {@link Obstacle}, also called a blocker,
  * and keeps a plan from being executed.
  */
-public final class Obstacles {
-    private Obstacles() {}
+public final class Blockers {
+    private Blockers() {}
 
     /**
      * Throws if the list of failed preconditions is not empty.
      *
      * @throws HcpException that lists all failed preconditions and has the kind of the first
      */
-    public static void requireNone(List<Obstacle> obstacles) {
-        if (obstacles.size() == 1) {
-            throw obstacles.get(0).asException();
+    public static void requireNone(List<Obstacle> blockers) {
+        if (blockers.size() == 1) {
+            throw blockers.get(0).asException();
         }
-        if (!obstacles.isEmpty()) {
+        if (!blockers.isEmpty()) {
             throw new HcpException(
-                    obstacles.get(0).kind(),
-                    obstacles.stream().map(Obstacle::problem).collect(Collectors.joining("; ")),
-                    obstacles.stream().map(Obstacle::remedy).distinct().collect(Collectors.joining("; ")));
+                    blockers.get(0).kind(),
+                    blockers.stream().map(Obstacle::problem).collect(Collectors.joining("; ")),
+                    blockers.stream().map(Obstacle::remedy).distinct().collect(Collectors.joining("; ")));
         }
     }
 
@@ -40,8 +40,8 @@ public final class Obstacles {
     @SafeVarargs
     public static List<Obstacle> list(Optional<Obstacle>... possible) {
         List<Obstacle> found = new ArrayList<>();
-        for (Optional<Obstacle> obstacle : possible) {
-            obstacle.ifPresent(found::add);
+        for (Optional<Obstacle> blocker : possible) {
+            blocker.ifPresent(found::add);
         }
         return found;
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The CRD of {@code TenantControlPlane}. */
-public final class TenantDefinition {
+public final class TenantCrd {
     /** The API group of all kinds of this library. */
     public static final String GROUP = "hcp.io";
 
@@ -15,20 +15,20 @@ public final class TenantDefinition {
 
     public static final String PLURAL = "tenantcontrolplanes";
 
-    private TenantDefinition() {}
+    private TenantCrd() {}
 
     static InstalledObject object() {
-        return Definitions.of("TenantControlPlane", List.of("tcp"), version());
+        return Crds.of("TenantControlPlane", List.of("tcp"), version());
     }
 
     private static Map<String, Object> version() {
-        return Definitions.ordered(
+        return Crds.ordered(
                 "subresources",
-                Definitions.ordered(
+                Crds.ordered(
                         "status",
                         Map.of(),
                         "scale",
-                        Definitions.ordered(
+                        Crds.ordered(
                                 "specReplicasPath", ".spec.controlPlane.replicas",
                                 "statusReplicasPath", ".status.replicas",
                                 "labelSelectorPath", ".status.selector")),
@@ -50,7 +50,7 @@ public final class TenantDefinition {
     }
 
     private static Map<String, Object> column(String name, String type, String path, int priority) {
-        Map<String, Object> column = Definitions.column(name, type, path);
+        Map<String, Object> column = Crds.column(name, type, path);
         if (priority > 0) {
             column.put("priority", priority);
         }
@@ -58,12 +58,12 @@ public final class TenantDefinition {
     }
 
     static Schema schema() {
-        return Definitions.schema(
+        return Crds.schema(
                 TransitionRules.add(TenantSchema.TENANT.schema())
                         .withDescription("A tenant's Kubernetes control plane, which runs as pods in this cluster."),
                 Map.of(
                         "status",
-                        Definitions.status(StatusSchema.tenant())
+                        Crds.status(StatusSchema.tenant())
                                 .withDescription("Most recently observed state of the tenant.")));
     }
 }

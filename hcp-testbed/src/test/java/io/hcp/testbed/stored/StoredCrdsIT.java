@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks on a real API server that objects stored under the first released CRDs are valid under the current CRDs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class StoredDefinitionsIT {
+class StoredCrdsIT {
     private static final Duration SOON = Duration.ofMinutes(1);
     private static final List<String> NAMESPACES = List.of("stored", "anew");
 

@@ -12,23 +12,23 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the blockers that prevent adopting a Kamaji tenant, regardless of its new spec. No I/O. */
-public final class KamajiObstacles {
+public final class KamajiBlockers {
 
     private final KamajiTenant tenant;
     private final ClusterObject resource;
     private final List<Obstacle> found = new ArrayList<>();
 
-    private KamajiObstacles(KamajiTenant tenant) {
+    private KamajiBlockers(KamajiTenant tenant) {
         this.tenant = tenant;
         this.resource = tenant.resource();
     }
 
     public static List<Obstacle> of(KamajiTenant tenant) {
-        KamajiObstacles obstacles = new KamajiObstacles(tenant);
-        obstacles.state();
-        obstacles.storage();
-        obstacles.exposure();
-        return List.copyOf(obstacles.found);
+        KamajiBlockers blockers = new KamajiBlockers(tenant);
+        blockers.state();
+        blockers.storage();
+        blockers.exposure();
+        return List.copyOf(blockers.found);
     }
 
     private void state() {

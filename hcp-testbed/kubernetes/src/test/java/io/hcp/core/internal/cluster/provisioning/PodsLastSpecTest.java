@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tenant whose spec is rejected is maintained with its last reconciled spec. */
 @Tag("data-safety")
-class PodsLastDescriptionTest {
+class PodsLastSpecTest {
     private static final Duration LIMIT = Duration.ofMinutes(30);
     private static final Duration LIFE = Duration.ofDays(365);
     private static final TenantControlPlane ACME = TenantControlPlane.builder()

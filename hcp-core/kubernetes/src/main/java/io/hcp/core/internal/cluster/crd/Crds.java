@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Helpers for building CRDs. All kinds are namespaced and have the same single API version. */
-final class Definitions {
-    private Definitions() {}
+final class Crds {
+    private Crds() {}
 
     /**
      * Builds a CRD. The CRD is not in the category {@code all}, so that {@code kubectl delete all --all} does not
@@ -27,17 +27,17 @@ final class Definitions {
             names.put("shortNames", shortNames);
         }
         names.put("categories", List.of("hcp"));
-        Map<String, Object> served = ordered("name", TenantDefinition.VERSION, "served", true, "storage", true);
+        Map<String, Object> served = ordered("name", TenantCrd.VERSION, "served", true, "storage", true);
         served.putAll(version);
         return InstalledObject.of(
                 "apiextensions.k8s.io/v1",
                 "CustomResourceDefinition",
-                plural + "." + TenantDefinition.GROUP,
+                plural + "." + TenantCrd.GROUP,
                 Map.of(
                         "spec",
                         ordered(
                                 "group",
-                                TenantDefinition.GROUP,
+                                TenantCrd.GROUP,
                                 "scope",
                                 "Namespaced",
                                 "names",

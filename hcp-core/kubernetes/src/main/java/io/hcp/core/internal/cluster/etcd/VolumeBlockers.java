@@ -15,7 +15,7 @@ import java.util.Optional;
  *
  * @param observed a tenant that had stored data in its own etcd
  */
-public record VolumeObstacles(TenantControlPlane desired, ObservedClusterTenant observed) {
+public record VolumeBlockers(TenantControlPlane desired, ObservedClusterTenant observed) {
     private static final String SNAPSHOT = "restore the tenant from a snapshot";
 
     /** A status from before a restore, or from before members were added, does not list the present claims. */

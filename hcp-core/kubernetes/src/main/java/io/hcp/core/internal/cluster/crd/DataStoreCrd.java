@@ -7,37 +7,35 @@ import java.util.List;
 import java.util.Map;
 
 /** The CRD of {@code DataStore}. */
-final class StoreDefinition {
+final class DataStoreCrd {
     static final String PLURAL = "datastores";
 
-    private StoreDefinition() {}
+    private DataStoreCrd() {}
 
     static InstalledObject object() {
-        return Definitions.of(
+        return Crds.of(
                 "DataStore",
                 List.of(),
-                Definitions.ordered(
+                Crds.ordered(
                         "subresources",
                         Map.of("status", Map.of()),
                         "additionalPrinterColumns",
                         List.of(
-                                Definitions.column(
-                                        "Ready", "string", ".status.conditions[?(@.type==\"Ready\")].status"),
-                                Definitions.column(
-                                        "Reason", "string", ".status.conditions[?(@.type==\"Ready\")].reason"),
-                                Definitions.column(
+                                Crds.column("Ready", "string", ".status.conditions[?(@.type==\"Ready\")].status"),
+                                Crds.column("Reason", "string", ".status.conditions[?(@.type==\"Ready\")].reason"),
+                                Crds.column(
                                         "Archiving",
                                         "string",
                                         ".status.conditions[?(@.type==\"ContinuousArchiving\")].status"),
-                                Definitions.column("Tenants", "integer", ".status.tenants"),
-                                Definitions.column("Endpoint", "string", ".spec.etcd.endpoints[0]"),
-                                Definitions.column("Age", "date", ".metadata.creationTimestamp")),
+                                Crds.column("Tenants", "integer", ".status.tenants"),
+                                Crds.column("Endpoint", "string", ".spec.etcd.endpoints[0]"),
+                                Crds.column("Age", "date", ".metadata.creationTimestamp")),
                         "schema",
                         Map.of("openAPIV3Schema", schema().tree())));
     }
 
     static Schema schema() {
-        return Definitions.schema(
+        return Crds.schema(
                 DataStoreSchema.DATA_STORE
                         .schema()
                         .withDescription(
@@ -66,7 +64,7 @@ final class StoreDefinition {
                 Schema.of("integer")
                         .with("format", "int64")
                         .withDescription("Generation of the spec that was last checked."));
-        return Definitions.status(Schema.fields(status, List.of()))
+        return Crds.status(Schema.fields(status, List.of()))
                 .withDescription("Most recently observed state of the datastore.");
     }
 }

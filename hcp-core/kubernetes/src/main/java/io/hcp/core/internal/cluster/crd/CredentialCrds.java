@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /** The CRDs of TenantJoinToken and TenantKubeconfig. */
-final class CredentialDefinitions {
+final class CredentialCrds {
     static final List<String> PLURALS = List.of("tenantjointokens", "tenantkubeconfigs");
 
     private static final Schema TEXT = Schema.of("string");
 
-    private CredentialDefinitions() {}
+    private CredentialCrds() {}
 
     static InstalledObject joinToken() {
-        return definition(
+        return crd(
                 "TenantJoinToken",
                 "A bootstrap token for joining nodes to a tenant cluster, stored in the Secret NAME.join-token.",
                 spec("1m"));
@@ -29,13 +29,13 @@ final class CredentialDefinitions {
                         .with("default", "cluster-admin")
                         .withDescription(
                                 "ClusterRole in the tenant cluster that the kubeconfig is granted. Defaults to cluster-admin."));
-        return definition(
+        return crd(
                 "TenantKubeconfig", "A kubeconfig for a tenant cluster, stored in the Secret NAME.kubeconfig.", spec);
     }
 
     private static Map<String, Schema> spec(String shortest) {
         Map<String, Schema> spec = new LinkedHashMap<>();
-        spec.put("tenant", RequestDefinitions.tenant());
+        spec.put("tenant", RequestCrds.tenant());
         spec.put(
                 "validFor",
                 Codecs.DURATION
@@ -47,31 +47,29 @@ final class CredentialDefinitions {
         return spec;
     }
 
-    private static InstalledObject definition(String kind, String text, Map<String, Schema> spec) {
+    private static InstalledObject crd(String kind, String text, Map<String, Schema> spec) {
         Map<String, Schema> status = new LinkedHashMap<>();
         status.put("phase", TEXT.withDescription("Phase of the credential: Pending, Issued or Revoking."));
         status.put(
                 "message",
                 TEXT.withDescription("Human-readable description of the current problem, if any, and its remedy."));
         status.put("secretName", TEXT.withDescription("Name of the Secret that contains the credential."));
-        status.put("expiresAt", RequestDefinitions.moment("Time at which the credential expires."));
+        status.put("expiresAt", RequestCrds.moment("Time at which the credential expires."));
         status.put("observedUid", TEXT.withDescription("UID of this object when the credential was issued."));
         status.put("tenantUid", TEXT.withDescription("UID of the TenantControlPlane that issued the credential."));
         status.put(
                 "tenantRestoredAt",
-                RequestDefinitions.moment(
-                        "Time of the tenant's last restore, as of when the credential was last checked."));
+                RequestCrds.moment("Time of the tenant's last restore, as of when the credential was last checked."));
         status.put(
                 "tenantKeysChangedAt",
-                RequestDefinitions.moment(
-                        "Time of the tenant's last key rotation, as of when the credential was issued."));
-        return RequestDefinitions.asked(
+                RequestCrds.moment("Time of the tenant's last key rotation, as of when the credential was issued."));
+        return RequestCrds.asked(
                 kind,
                 text
                         + " Deleting this object revokes the credential. This object and the Secret are deleted when the credential expires.",
-                RequestDefinitions.once(Schema.fields(spec, List.of("tenant"))),
+                RequestCrds.once(Schema.fields(spec, List.of("tenant"))),
                 status,
-                Definitions.column("Secret", "string", ".status.secretName"),
-                Definitions.column("Expires", "string", ".status.expiresAt"));
+                Crds.column("Secret", "string", ".status.secretName"),
+                Crds.column("Expires", "string", ".status.expiresAt"));
     }
 }

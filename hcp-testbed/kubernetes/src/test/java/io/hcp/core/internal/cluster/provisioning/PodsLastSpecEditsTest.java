@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Edits that arrive while a tenant is reconciled with its current spec or its last reconciled spec. */
 @Tag("data-safety")
-class PodsLastDescriptionEditsTest {
+class PodsLastSpecEditsTest {
     private static final Duration LIMIT = Duration.ofMinutes(30);
     private static final TenantControlPlane ACME = TenantControlPlane.builder()
             .name("acme")

@@ -1,11 +1,11 @@
 package io.hcp.core.internal.machine.state;
 
-import static io.hcp.core.internal.plan.Obstacles.when;
+import static io.hcp.core.internal.plan.Blockers.when;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
-import io.hcp.core.internal.plan.Obstacles;
+import io.hcp.core.internal.plan.Blockers;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * Finds the failed preconditions of a plan. Reports them all together, so that users need not discover them one by one.
  */
-public record MachineObstacles(TenantControlPlane desired, ObservedMachineTenant observed) {
+public record MachineBlockers(TenantControlPlane desired, ObservedMachineTenant observed) {
     /** The minimum space for a new etcd: two write-ahead log files of 64 MB each, and the database. */
     public static final long LEAST_USABLE_BYTES = 256L << 20;
 
@@ -24,9 +24,9 @@ public record MachineObstacles(TenantControlPlane desired, ObservedMachineTenant
     public List<Obstacle> toApply() {
         return deleting()
                 .map(List::of)
-                .orElseGet(() -> Obstacles.list(
-                        Obstacles.restoring(observed.record()),
-                        Obstacles.newerRules(observed.record()),
+                .orElseGet(() -> Blockers.list(
+                        Blockers.restoring(observed.record()),
+                        Blockers.newerRules(observed.record()),
                         lostRecord(),
                         authorities().or(() -> keys(List.of())),
                         datastore()));
@@ -37,11 +37,11 @@ public record MachineObstacles(TenantControlPlane desired, ObservedMachineTenant
      * replace it. Otherwise the existing keys must be intact.
      */
     public List<Obstacle> toRestore(Collection<String> savedKeys) {
-        return Obstacles.list(
+        return Blockers.list(
                 deleting(),
                 leftovers(),
                 occupied(),
-                Obstacles.newerRules(observed.record()),
+                Blockers.newerRules(observed.record()),
                 keys(observed.pkiPresent() ? List.of() : savedKeys));
     }
 
@@ -54,7 +54,7 @@ public record MachineObstacles(TenantControlPlane desired, ObservedMachineTenant
     }
 
     private Optional<Obstacle> deleting() {
-        return Obstacles.deleting(
+        return Blockers.deleting(
                 desired.name(),
                 observed,
                 "call delete(\"" + desired.name() + "\") again to finish the deletion, then apply");
@@ -113,7 +113,7 @@ public record MachineObstacles(TenantControlPlane desired, ObservedMachineTenant
     }
 
     private Optional<Obstacle> keys(Collection<String> saved) {
-        return Obstacles.damagedKeys(
+        return Blockers.damagedKeys(
                 desired.name(),
                 observed.damagedKeys().stream()
                         .filter(key -> !saved.contains(key))

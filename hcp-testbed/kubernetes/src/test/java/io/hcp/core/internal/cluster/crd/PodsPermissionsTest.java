@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The library's roles grant exactly the permissions that it uses. */
-class PodsRightsTest {
+class PodsPermissionsTest {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final TenantControlPlane ACME = TenantControlPlane.builder()
             .name("acme")
@@ -63,7 +63,7 @@ class PodsRightsTest {
 
         SortedSet<String> granted = granted(Set.of("hcp", "hcp-tenants"));
         assertThat(granted).containsAll(used);
-        granted.removeAll(Rights.ofOperator()); // OperatorRightsTest sees each of these used
+        granted.removeAll(Rights.ofOperator()); // OperatorPermissionsTest sees each of these used
         assertThat(used).containsAll(granted);
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The CRDs with which users request snapshots and one-off operations. */
-final class RequestDefinitions {
+final class RequestCrds {
     /** The plural resource names of TenantSnapshot and TenantOperation, the requests that are executed only once. */
     static final List<String> PLURALS = List.of("tenantsnapshots", "tenantoperations");
 
@@ -27,15 +27,10 @@ final class RequestDefinitions {
     /** The maximum length of a schedule's name. The name must fit into a label value on the schedule's snapshots. */
     private static final int LONGEST_LABEL = 63;
 
-    private RequestDefinitions() {}
+    private RequestCrds() {}
 
     static List<InstalledObject> all() {
-        return List.of(
-                snapshot(),
-                operation(),
-                schedule(),
-                CredentialDefinitions.joinToken(),
-                CredentialDefinitions.kubeconfig());
+        return List.of(snapshot(), operation(), schedule(), CredentialCrds.joinToken(), CredentialCrds.kubeconfig());
     }
 
     private static InstalledObject snapshot() {
@@ -57,8 +52,8 @@ final class RequestDefinitions {
                 "A one-time snapshot of a tenant's data. Deleting this object does not delete the snapshot file.",
                 once(Schema.fields(spec, List.copyOf(spec.keySet()))),
                 status,
-                Definitions.column("Taken", "string", ".status.takenAt"),
-                Definitions.column("Objects", "integer", ".status.objects"));
+                Crds.column("Taken", "string", ".status.takenAt"),
+                Crds.column("Objects", "integer", ".status.objects"));
     }
 
     private static InstalledObject operation() {
@@ -160,18 +155,18 @@ final class RequestDefinitions {
                 "message",
                 TEXT.withDescription(
                         "Human-readable message that names the tenants with overdue snapshots, and the remedy."));
-        return Definitions.of(
+        return Crds.of(
                 "TenantSnapshotSchedule",
                 List.of(),
-                Definitions.ordered(
+                Crds.ordered(
                         "subresources",
                         Map.of("status", Map.of()),
                         "additionalPrinterColumns",
                         List.of(
-                                Definitions.column("Interval", "string", ".spec.interval"),
-                                Definitions.column("Keep", "integer", ".spec.keep"),
-                                Definitions.column("Overdue", "integer", ".status.overdue"),
-                                Definitions.column("Age", "date", ".metadata.creationTimestamp")),
+                                Crds.column("Interval", "string", ".spec.interval"),
+                                Crds.column("Keep", "integer", ".spec.keep"),
+                                Crds.column("Overdue", "integer", ".status.overdue"),
+                                Crds.column("Age", "date", ".metadata.creationTimestamp")),
                         "schema",
                         Map.of(
                                 "openAPIV3Schema",
@@ -191,14 +186,14 @@ final class RequestDefinitions {
 
     static InstalledObject asked(String kind, String text, Schema spec, Map<String, Schema> status, Object... columns) {
         List<Object> printerColumns = new ArrayList<>();
-        printerColumns.add(Definitions.column("Tenant", "string", ".spec.tenant"));
-        printerColumns.add(Definitions.column("Phase", "string", ".status.phase"));
+        printerColumns.add(Crds.column("Tenant", "string", ".spec.tenant"));
+        printerColumns.add(Crds.column("Phase", "string", ".status.phase"));
         printerColumns.addAll(List.of(columns));
-        printerColumns.add(Definitions.column("Age", "date", ".metadata.creationTimestamp"));
-        return Definitions.of(
+        printerColumns.add(Crds.column("Age", "date", ".metadata.creationTimestamp"));
+        return Crds.of(
                 kind,
                 List.of(),
-                Definitions.ordered(
+                Crds.ordered(
                         "subresources",
                         Map.of("status", Map.of()),
                         "additionalPrinterColumns",
@@ -221,7 +216,7 @@ final class RequestDefinitions {
         Map<String, Schema> fields = new LinkedHashMap<>();
         fields.put("metadata", Schema.fields(Map.of("name", name), List.of()));
         fields.put("spec", spec);
-        return Definitions.schema(Schema.fields(fields, List.of("spec")).withDescription(text), more);
+        return Crds.schema(Schema.fields(fields, List.of("spec")).withDescription(text), more);
     }
 
     static Schema once(Schema spec) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 /** A real API server lacks objects or rejects requests until the user follows the remedies. */
 @Tag("remedy")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class PodsRightsRemediesIT {
+class PodsPermissionsRemediesIT {
     private static final Duration LIMIT = Duration.ofMinutes(1);
     private static final String NAMESPACE = "tenants";
     private static final TenantControlPlane ACME = TenantControlPlane.builder()

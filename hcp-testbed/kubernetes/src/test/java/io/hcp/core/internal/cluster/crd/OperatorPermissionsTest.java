@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * The operator's roles grant exactly the permissions that it uses. All work is requested through custom resources, as
  * with {@code kubectl}.
  */
-class OperatorRightsTest extends RequestedPods {
+class OperatorPermissionsTest extends RequestedPods {
     private static final String TENANT = "TenantControlPlane acme";
 
     private final ClusterObject acme = description("acme")
