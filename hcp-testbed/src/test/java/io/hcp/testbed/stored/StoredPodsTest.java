@@ -14,6 +14,7 @@ import io.hcp.core.Manifests;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.maintain.Maintainer;
 import io.hcp.core.internal.maintain.MaintenancePace;
@@ -159,6 +160,15 @@ class StoredPodsTest {
                             .record()
                             .renderRevision())
                     .isGreaterThan(Blueprint.FIRST_VERSIONS_REVISION);
+        }
+    }
+
+    @Test
+    void reconcile_storedTenants_writesTheDataRecord() {
+        for (String name : tenants()) {
+            hcp.reconcile(name).await(LIMIT);
+
+            assertThat(DataRecord.on(object("Secret " + name + "-ca"))).as(name).isPresent();
         }
     }
 

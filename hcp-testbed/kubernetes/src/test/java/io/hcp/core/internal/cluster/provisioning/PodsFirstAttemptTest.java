@@ -9,14 +9,17 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotKey;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -91,6 +94,26 @@ class PodsFirstAttemptTest {
             hcp.delete("acme").await(LIMIT);
 
             assertThat(hcp.list()).isEmpty();
+        }
+    }
+
+    /** The steps of etcd and of the replicas share the pod that tests images, so they must not run at the same time. */
+    @Test
+    void plan_neverServedAndStatefulSetDeleted_rollsTheReplicasAfterEtcd() {
+        TenantControlPlane three = ACME.withDataStore(store -> store.etcd(etcd -> etcd.members(3)));
+        world.breakPods(pod -> true);
+        try (HostedControlPlanes hcp = InMemoryPods.on(cluster)) {
+            assertThatThrownBy(() -> hcp.apply(three).awaitReady(LIMIT)).isInstanceOf(HcpException.class);
+            world.destroy("StatefulSet acme-etcd");
+
+            List<PlanStep> steps = hcp.plan(three.withControlPlane(
+                            plane -> plane.apiServer(server -> server.putExtraArg("max-requests-inflight", "401"))))
+                    .steps();
+
+            assertThat(steps)
+                    .filteredOn(step -> step.id().equals("roll control plane"))
+                    .singleElement()
+                    .satisfies(roll -> assertThat(roll.after()).contains(StepIds.ADD_MEMBERS));
         }
     }
 

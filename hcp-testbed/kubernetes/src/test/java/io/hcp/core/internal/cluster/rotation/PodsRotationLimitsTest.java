@@ -25,19 +25,22 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rotations of an expired CA, for a published issuer, on old kubelets, and after many earlier rotations. */
 class PodsRotationLimitsTest extends EncryptedPods {
-    @Test
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     @Tag("remedy")
-    void start_providedCaHasExpired_replacesIt() {
+    void start_providedCaHasExpired_replacesIt(boolean revokes) {
         SharingWorld.provideAuthority(world, "corporate");
         create(ACME.withPki(pki ->
                 pki.authorities(provided -> provided.cluster("corporate")).authorityValidity(Duration.ofDays(7_300))));
         world.time().advance(Duration.ofDays(3_651));
         assertThat(refused(ErrorKind.PKI_DAMAGED, this::reconcile)).contains("rotate it");
 
-        rotate(RotatedPods.AT_ONCE.withKeys(List.of(RotatedKey.CLUSTER_AUTHORITY)));
+        rotate((revokes ? Rotation.revoking() : RotatedPods.AT_ONCE).withKeys(List.of(RotatedKey.CLUSTER_AUTHORITY)));
 
         assertThat(trusted()).containsExactly("CN=kubernetes-2");
         assertIsWhole();
