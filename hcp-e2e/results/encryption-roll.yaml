@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "79a87fce"
-inputs: "e0846174864a06f4"
-date: "2026-12-27"
+commit: "679d7582"
+inputs: "172ed42fcd87c561"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 289
+seconds: 141
 figures:
-- "0 of 6690 requests failed on new connections and 0 of 2230 on long-lived ones (8\
+- "0 of 2950 requests failed on new connections and 0 of 984 on long-lived ones (6\
   \ declined and sent again)"
 problems: []
