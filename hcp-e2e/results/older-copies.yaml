@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "ea6dfb79"
-inputs: "bfd4e9103b668e27"
+commit: "679d7582"
+inputs: "8fdf34832d76e568"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 305
+seconds: 261
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\

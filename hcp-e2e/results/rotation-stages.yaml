@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "86c10f2f"
-inputs: "6f191175394262f0"
-date: "2026-12-27"
+commit: "679d7582"
+inputs: "2fc12b6f47a22b54"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 771
+seconds: 648
 figures:
 - "a rotation was rolled back at stage Requested, and after SIGKILL at Distributing,\
   \ Distributed, Issuing and Issued; the original kubeconfig still worked"
