@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "ffb1bb07"
-inputs: "e43b77d7efbbab78"
-date: "2026-12-27"
+commit: "a23dd7f9"
+inputs: "7938adfdb12dc7e8"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 138
+seconds: 90
 figures:
 - "7 manifest changes were reconciled automatically; status and events matched the\
   \ golden file, and no event was duplicated"
