@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "5f389708"
-inputs: "e5e74de96bcac5ab"
-date: "2026-12-27"
+commit: "a23dd7f9"
+inputs: "cc956812098f4767"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 151
+seconds: 80
 figures:
-- "the next JVM resumed after each of 23 kills; 3003 keys of other tenants were unchanged\
+- "the next JVM resumed after each of 22 kills; 3003 keys of other tenants were unchanged\
   \ after the tenant was deleted, with and without its data"
 problems: []

@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "954b7627"
-inputs: "a01a3feba53a4980"
-date: "2026-12-26"
+commit: "a23dd7f9"
+inputs: "faeb7acab92902ae"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 47
+seconds: 35
 figures:
-- "1000 objects of one tenant of 3 members back after 13 s; its 2 neighbours made\
-  \ 1033 writes meanwhile, 0 failed, 0 lost; the whole etcd went to the bucket and\
-  \ back"
+- "restoring one tenant's 1000 objects in an etcd with 3 members took 8 s; 2 other\
+  \ tenants made 1187 writes meanwhile, and none failed or was lost; a snapshot of\
+  \ the whole etcd was uploaded, downloaded and verified"
 problems: []
