@@ -5,7 +5,7 @@ imagePullSecrets: []
 # Instances divide the tenants among themselves. More than one needs a bucket, snapshots.accessMode ReadWriteMany, or no snapshots.
 replicas: 1
 
-# The volume for snapshots. It is kept when the chart is uninstalled.
+# The volume for snapshots. It is kept when the chart is uninstalled. With ReadWriteOnce, the operator cannot leave a lost node by itself.
 snapshots:
   enabled: true
   # The name of an existing PersistentVolumeClaim. If empty, the chart creates one with the following settings.

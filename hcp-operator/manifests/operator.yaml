@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - ''
@@ -40,6 +40,12 @@ rules:
   - nodes
   verbs:
   - list
+- apiGroups:
+  - ''
+  resources:
+  - persistentvolumes
+  verbs:
+  - get
 - apiGroups:
   - ''
   resources:
@@ -70,7 +76,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - hcp.io
@@ -205,6 +211,12 @@ rules:
 - apiGroups:
   - ''
   resources:
+  - pods/status
+  verbs:
+  - update
+- apiGroups:
+  - ''
+  resources:
   - pods/portforward
   verbs:
   - get
@@ -336,7 +348,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - ''
@@ -354,7 +366,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - hcp.io
@@ -380,7 +392,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - hcp.io
@@ -451,6 +463,7 @@ spec:
       labels: {app.kubernetes.io/name: hcp-operator}
     spec:
       serviceAccountName: hcp-operator
+      tolerations: [{"effect":"NoExecute","key":"node.kubernetes.io/not-ready","operator":"Exists","tolerationSeconds":30},{"effect":"NoExecute","key":"node.kubernetes.io/unreachable","operator":"Exists","tolerationSeconds":30}]
       securityContext:
         runAsNonRoot: true
         seccompProfile: {type: RuntimeDefault}
@@ -460,7 +473,9 @@ spec:
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {app.kubernetes.io/name: hcp-operator}
       containers:

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -90,6 +90,10 @@ spec:
                 - rule: self == oldSelf
                   message: 'keep the current value: the field is immutable; to use
                     another value, create a new tenant'
+              highAvailability:
+                description: Runs at least three replicas and, for a dedicated etcd,
+                  three members, spread across nodes. Not supported by the local backend.
+                type: boolean
               controlPlane:
                 description: Settings of the control plane components and their pods.
                 properties:
@@ -100,6 +104,20 @@ spec:
                     maximum: 9
                     minimum: 1
                     type: integer
+                  performanceProfile:
+                    description: Trades idle cost against throughput and quick probes.
+                      Defaults to Standard at creation. If unset in an older tenant,
+                      Compact applies. Not supported by the local backend.
+                    enum:
+                    - Compact
+                    - Standard
+                    - Large
+                    type: string
+                  rebalance:
+                    description: Moves a replica that shares its node with another
+                      replica to a node that has returned or was added. Defaults to
+                      highAvailability. Not supported by the local backend.
+                    type: boolean
                   apiServer:
                     description: Settings of kube-apiserver.
                     properties:
@@ -108,6 +126,12 @@ spec:
                           type: string
                         description: Additional flags of the component, without leading
                           dashes. Flags that hcp sets are rejected.
+                        type: object
+                      env:
+                        additionalProperties:
+                          type: string
+                        description: Additional environment variables of the container.
+                          Must not contain secrets. Not supported by the local backend.
                         type: object
                       resources:
                         description: Compute resources of the container.
@@ -213,6 +237,12 @@ spec:
                         description: Additional flags of the component, without leading
                           dashes. Flags that hcp sets are rejected.
                         type: object
+                      env:
+                        additionalProperties:
+                          type: string
+                        description: Additional environment variables of the container.
+                          Must not contain secrets. Not supported by the local backend.
+                        type: object
                       resources:
                         description: Compute resources of the container.
                         properties:
@@ -316,6 +346,12 @@ spec:
                           type: string
                         description: Additional flags of the component, without leading
                           dashes. Flags that hcp sets are rejected.
+                        type: object
+                      env:
+                        additionalProperties:
+                          type: string
+                        description: Additional environment variables of the container.
+                          Must not contain secrets. Not supported by the local backend.
                         type: object
                       resources:
                         description: Compute resources of the container.
@@ -489,6 +525,12 @@ spec:
                         description: Additional flags of the sidecar, without leading
                           dashes. Flags that hcp depends on are rejected.
                         type: object
+                      env:
+                        additionalProperties:
+                          type: string
+                        description: Additional environment variables of the container.
+                          Must not contain secrets. Not supported by the local backend.
+                        type: object
                     type: object
                   konnectivityServer:
                     description: Settings of the Konnectivity server, which runs as
@@ -566,6 +608,12 @@ spec:
                           type: string
                         description: Additional flags of the sidecar, without leading
                           dashes. Flags that hcp depends on are rejected.
+                        type: object
+                      env:
+                        additionalProperties:
+                          type: string
+                        description: Additional environment variables of the container.
+                          Must not contain secrets. Not supported by the local backend.
                         type: object
                     type: object
                   kmsPlugin:
@@ -3335,6 +3383,13 @@ spec:
                     maxItems: 256
                     type: array
                     x-kubernetes-list-type: atomic
+                  externalTrafficPolicy:
+                    description: External traffic policy of the API server's Service.
+                      Defaults to Cluster. Allowed only with exposure LoadBalancer.
+                    enum:
+                    - Cluster
+                    - Local
+                    type: string
                   serviceLabels:
                     additionalProperties:
                       type: string
@@ -3494,6 +3549,9 @@ spec:
                 - rule: '!has(self.loadBalancerClass) || (!has(self.exposure) || self.exposure
                     == ''LoadBalancer'')'
                   message: remove loadBalancerClass, or set exposure to LoadBalancer
+                - rule: '!has(self.externalTrafficPolicy) || (!has(self.exposure)
+                    || self.exposure == ''LoadBalancer'')'
+                  message: remove externalTrafficPolicy, or set exposure to LoadBalancer
                 - rule: '!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size()
                     == 0 || (!has(self.exposure) || self.exposure == ''LoadBalancer'')'
                   message: remove loadBalancerSourceRanges, or set exposure to LoadBalancer
@@ -3599,6 +3657,12 @@ spec:
                           type: string
                         description: Additional flags of etcd, without leading dashes.
                           Flags that hcp sets are rejected.
+                        type: object
+                      env:
+                        additionalProperties:
+                          type: string
+                        description: Additional environment variables of the container.
+                          Must not contain secrets. Not supported by the local backend.
                         type: object
                       resources:
                         description: Compute resources of the container.
@@ -5090,6 +5154,12 @@ spec:
             - kubernetes
             type: object
             x-kubernetes-validations:
+            - rule: '!self.?highAvailability.orValue(false) || self.?controlPlane.?replicas.orValue(3)
+                >= 3'
+              message: 'highAvailability needs 3 replicas: raise or remove controlPlane.replicas'
+            - rule: '!self.?highAvailability.orValue(false) || self.?dataStore.?etcd.?members.orValue(3)
+                >= 3'
+              message: 'highAvailability needs 3 etcd members: raise or remove dataStore.etcd.members'
             - rule: '!has(self.kubernetes) || !has(oldSelf.kubernetes) || int(self.kubernetes.version.replace(''v'',
                 '''').split(''.'')[0]) < int(oldSelf.kubernetes.version.replace(''v'',
                 '''').split(''.'')[0]) || (int(self.kubernetes.version.replace(''v'',
@@ -5280,7 +5350,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5781,7 +5851,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5903,7 +5973,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6115,7 +6185,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6225,7 +6295,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6346,7 +6416,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 spec:
   group: hcp.io
   scope: Namespaced

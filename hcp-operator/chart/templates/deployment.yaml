@@ -10,6 +10,13 @@
 {{- with $bucket.region }}
 {{- $env = append $env (dict "name" "AWS_REGION" "value" .) }}
 {{- end }}
+{{- /* Leave a lost node after 30 s instead of 5 minutes, unless the user has a toleration for the same taint. */}}
+{{- $tolerations := .Values.tolerations | default list }}
+{{- range $key := list "node.kubernetes.io/not-ready" "node.kubernetes.io/unreachable" }}
+{{- if not (contains (quote $key) (toJson $.Values.tolerations)) }}
+{{- $tolerations = append $tolerations (dict "key" $key "operator" "Exists" "effect" "NoExecute" "tolerationSeconds" 30) }}
+{{- end }}
+{{- end }}
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -32,11 +39,12 @@ spec:
       {{- end }}
     spec:
       serviceAccountName: hcp-operator
-      {{- range $field := list "imagePullSecrets" "nodeSelector" "tolerations" "priorityClassName" }}
+      {{- range $field := list "imagePullSecrets" "nodeSelector" "priorityClassName" }}
       {{- with get $.Values $field }}
       {{ $field }}: {{ toJson . }}
       {{- end }}
       {{- end }}
+      tolerations: {{ toJson $tolerations }}
       securityContext:
         runAsNonRoot: true
         seccompProfile: {type: RuntimeDefault}
@@ -48,7 +56,9 @@ spec:
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          matchLabelKeys: [pod-template-hash]
           labelSelector:
             matchLabels: {app.kubernetes.io/name: hcp-operator}
       containers:

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - ''
@@ -14,6 +14,12 @@ rules:
   - nodes
   verbs:
   - list
+- apiGroups:
+  - ''
+  resources:
+  - persistentvolumes
+  verbs:
+  - get
 - apiGroups:
   - ''
   resources:
@@ -43,7 +49,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - hcp.io
@@ -178,6 +184,12 @@ rules:
 - apiGroups:
   - ''
   resources:
+  - pods/status
+  verbs:
+  - update
+- apiGroups:
+  - ''
+  resources:
   - pods/portforward
   verbs:
   - get
@@ -308,7 +320,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - ''
@@ -325,7 +337,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - hcp.io
@@ -350,7 +362,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '11'
+    hcp.io/crd-revision: '12'
 rules:
 - apiGroups:
   - hcp.io

@@ -56,6 +56,24 @@ public record Condition(String type, Status status, String reason, String messag
     public static final String DATASTORE_MEMBERS_READY = "DatastoreMembersReady";
 
     /**
+     * True if the control plane survives the loss of any one node. Otherwise the reason names the single point of
+     * failure. A shared datastore and the load balancer are not assessed. Present only on the Kubernetes backend.
+     */
+    public static final String HIGHLY_AVAILABLE = "HighlyAvailable";
+
+    /**
+     * False if the KMS plugin fails its health check. The replicas keep serving, but the tenant does not count
+     * as ready in {@link ControlPlane#status()}, and encrypted resources cannot be written after about three minutes. Absent until the check first fails.
+     */
+    public static final String KMS_AVAILABLE = "KmsAvailable";
+
+    /**
+     * True if the performance profile and the API server's requests fit its measured usage. Otherwise the message has
+     * the advice and its reason. Absent until the operator has measured an API server that has run for an hour.
+     */
+    public static final String RIGHT_SIZED = "RightSized";
+
+    /**
      * True if the API servers can reach metrics-server. While metrics-server is unreachable, Kubernetes cannot finish
      * deleting namespaces. Present only on the Kubernetes backend, on tenants that use metrics-server without
      * Konnectivity.

@@ -26,6 +26,13 @@ public abstract class ComponentProfile implements WithComponentProfile {
     public abstract Map<String, String> extraArgs();
 
     /**
+     * Additional environment variables, for example {@code putEnv("GOGC", "200")}. They override those of the
+     * {@link PerformanceProfile}. The values are stored in the spec, so they must not contain secrets. Validation
+     * rejects variables that would set flags. Not supported by the local backend.
+     */
+    public abstract Map<String, String> env();
+
+    /**
      * The container's resource requests and limits. {@link ControlPlaneProfile} lists the defaults of each component.
      * Not supported by the local backend.
      */

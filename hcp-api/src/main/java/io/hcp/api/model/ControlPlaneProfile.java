@@ -34,6 +34,19 @@ public abstract class ControlPlaneProfile implements WithControlPlaneProfile {
     public abstract OptionalInt replicas();
 
     /**
+     * Tunes the Go runtime, the probes and some flags of all components, including etcd. Default at creation:
+     * {@code Standard}. A tenant that was stored without a profile runs as with {@code Compact}. A change restarts all
+     * pods. A tenant that is created with {@code Large} gets larger default requests. Not supported by the local backend.
+     */
+    public abstract Optional<PerformanceProfile> performanceProfile();
+
+    /**
+     * Whether to move a replica that shares its node with another replica to a node that has returned or was added.
+     * Default: {@link TenantControlPlane#highAvailability()}. Not supported by the local backend.
+     */
+    public abstract Optional<Boolean> rebalance();
+
+    /**
      * The settings of kube-apiserver. Default at creation: requests of 100m CPU and 384Mi memory, and a memory limit of
      * 3840Mi; see {@link ResourceProfile#limits()}.
      */

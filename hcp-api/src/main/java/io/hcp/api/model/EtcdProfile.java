@@ -71,6 +71,9 @@ public abstract class EtcdProfile implements WithEtcdProfile {
     /** Additional etcd flags, in the same form as {@link ComponentProfile#extraArgs()}. Default: none. */
     public abstract Map<String, String> extraArgs();
 
+    /** Additional environment variables; see {@link ComponentProfile#env()}. Not supported by the local backend. */
+    public abstract Map<String, String> env();
+
     /** Builds an {@link EtcdProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableEtcdProfile.Builder {
         Builder() {}

@@ -44,6 +44,12 @@ public abstract class NetworkProfile implements WithNetworkProfile {
     public abstract List<Cidr> loadBalancerSourceRanges();
 
     /**
+     * The {@code externalTrafficPolicy} of the API server's Service. Allowed only if {@link #exposure()} is
+     * {@code LoadBalancer}. Default: {@code Cluster}.
+     */
+    public abstract Optional<ExternalTrafficPolicy> externalTrafficPolicy();
+
+    /**
      * Additional labels for the Service. Keys that the library sets are rejected. Default: none. Not supported by the
      * local backend.
      */

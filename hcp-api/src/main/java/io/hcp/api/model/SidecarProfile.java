@@ -30,6 +30,9 @@ public abstract class SidecarProfile implements WithSidecarProfile {
      */
     public abstract Map<String, String> extraArgs();
 
+    /** Additional environment variables; see {@link ComponentProfile#env()}. Not supported by the local backend. */
+    public abstract Map<String, String> env();
+
     /** Builds a {@link SidecarProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableSidecarProfile.Builder {
         Builder() {}

@@ -63,6 +63,16 @@ public abstract class TenantControlPlane implements WithTenantControlPlane {
      */
     public abstract Optional<String> tenantId();
 
+    /**
+     * Whether the control plane must survive the loss of a node. It then has at least three replicas, three members if
+     * it has its own etcd, and {@link ControlPlaneProfile#rebalance()} by default. Lower counts in the spec are
+     * raised; turning this off keeps them. Default: false. Not supported by the local backend.
+     */
+    @Value.Default
+    public boolean highAvailability() {
+        return false;
+    }
+
     /** The replicas, flags, resources, placement and images of the control plane components. */
     @Value.Default
     public ControlPlaneProfile controlPlane() {

@@ -79,4 +79,9 @@ public record TenantUsage(
                 .mapToLong(program -> program.requestedMemoryBytes().orElse(0))
                 .sum();
     }
+
+    /** Returns the performance profile and requests that fit this usage; empty if no API server could be read. */
+    public Optional<SizingAdvice> advice() {
+        return api.map(traffic -> SizingAdvice.of(this, traffic));
+    }
 }

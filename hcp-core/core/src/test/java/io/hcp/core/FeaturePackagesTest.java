@@ -47,10 +47,11 @@ class FeaturePackagesTest {
                     "ChosenNames EgressChoice EndpointPlanner EndpointSteps PublishedEndpoint ServiceState"),
             Map.entry(
                     "etcd",
-                    "EtcdConnections EtcdPlanner EtcdRoll EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness ObservedMembers UnreadyMembers VolumeBlockers"),
+                    "EtcdConnections EtcdPlanner EtcdRoll EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness ObservedMembers StrandedMembers UnreadyMembers VolumeBlockers"),
+            Map.entry("failover", "NodeFailover ReplicaSpread TenantPlacement"),
             Map.entry("manifests", "ManifestSteps"),
             Map.entry("operation", "ChangeRequests Requests"),
-            Map.entry("probe", "ProbeResult QuotaSteps StoredAmount TenantProbe"),
+            Map.entry("probe", "ProbeFindings ProbeResult QuotaSteps StoredAmount TenantProbe"),
             Map.entry(
                     "provisioning",
                     "BootstrapSteps ControlPlaneSteps Provisioner ProvisioningBlockers ProvisioningPlanner ReadinessSteps RenderRevisionUpgrade RequestedChanges RolloutSteps SpecReferences SpecResolver SpecSteps TenantInspector TenantObserver VersionChange"),

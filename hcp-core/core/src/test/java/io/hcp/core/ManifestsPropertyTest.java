@@ -26,6 +26,7 @@ class ManifestsPropertyTest {
     /** Maps whose keys the user chooses, so no key is a misspelling. */
     private static final Set<String> OWN_NAMES = Set.of(
             "extraArgs",
+            "env",
             "featureGates",
             "nodeSelector",
             "labels",

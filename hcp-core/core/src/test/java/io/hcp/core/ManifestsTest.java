@@ -13,8 +13,10 @@ import io.hcp.api.model.AuditStage;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.ExternalTrafficPolicy;
 import io.hcp.api.model.ImagePullPolicy;
 import io.hcp.api.model.KeyAlgorithm;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.TokenRule;
 import io.hcp.core.fixture.Goldens;
@@ -126,7 +128,7 @@ class ManifestsTest {
                         "UnknownField",
                         "spec.controlplane",
                         "controlplane",
-                        "did you mean controlPlane? valid fields are tenantId, controlPlane, kubernetes, networkProfile,"
+                        "did you mean controlPlane? valid fields are tenantId, highAvailability, controlPlane, kubernetes, networkProfile,"
                                 + " dataStore, pki, addons, lifecycle"),
                 new Problem(
                         "WrongType",
@@ -225,9 +227,12 @@ class ManifestsTest {
                 .name("acme")
                 .kubernetesVersion("1.36.3")
                 .tenantId("t12345678")
+                .highAvailability(true)
                 .controlPlane(c -> c.replicas(3)
+                        .performanceProfile(PerformanceProfile.LARGE)
+                        .rebalance(false)
                         .apiServer(a -> a.putExtraArg("profiling", "false").putExtraArg("max-requests-inflight", "800"))
-                        .controllerManager(a -> a.putExtraArg("v", "2"))
+                        .controllerManager(a -> a.putExtraArg("v", "2").putEnv("GOGC", "50"))
                         .scheduler(a -> a.putExtraArg("v", "4")
                                 .resources(r -> r.requests(q -> q.cpu("250m").memory("512Mi"))
                                         .limits(q -> q.cpu("1.5").memory("1Gi"))))
@@ -271,6 +276,7 @@ class ManifestsTest {
                                 e -> e.provider(EncryptionProvider.AESGCM).addResources("secrets", "configmaps")))
                 .networkProfile(n -> n.exposure(ExposureType.LOAD_BALANCER)
                         .loadBalancerClass("example.com/internal")
+                        .externalTrafficPolicy(ExternalTrafficPolicy.LOCAL)
                         .loadBalancerSourceRanges("203.0.113.0/24")
                         .putServiceLabel("team", "platform")
                         .putServiceAnnotation("metallb.io/address-pool", "tenants")
@@ -286,6 +292,7 @@ class ManifestsTest {
                         .electionTimeout(Duration.ofSeconds(1))
                         .snapshotCount(10_000)
                         .putExtraArg("log-level", "warn")
+                        .putEnv("GODEBUG", "madvdontneed=1")
                         .members(3)
                         .resources(r -> r.requests(q -> q.cpu("100m")))
                         .storage(s -> s.size("40Gi").storageClassName("fast"))

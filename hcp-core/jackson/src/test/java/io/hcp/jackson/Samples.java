@@ -8,6 +8,7 @@ import io.hcp.api.Operation;
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.Octets;
+import io.hcp.api.model.ComputeResources;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import java.lang.reflect.ParameterizedType;
@@ -44,6 +45,9 @@ final class Samples {
     private static final Map<Class<?>, Object> VALUES = Map.ofEntries(
             Map.entry(TenantControlPlane.class, TENANT),
             Map.entry(DataStore.class, DATA_STORE),
+            Map.entry(
+                    ComputeResources.class,
+                    ComputeResources.builder().cpu("100m").memory("1Gi").build()),
             Map.entry(String.class, "text"),
             Map.entry(boolean.class, true),
             Map.entry(int.class, 7),

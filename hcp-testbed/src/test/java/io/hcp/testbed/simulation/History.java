@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -97,7 +98,9 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         /** Takes a snapshot. A history with this action keeps all its snapshots in a bucket. */
         BUCKET,
         /** Like {@link #OLDER_COPY}, for the objects other than the custom resource and the Secrets. */
-        OLDER_OBJECT
+        OLDER_OBJECT,
+        /** See {@link NodeFaults}. Only a history with this action has nodes. */
+        NODE_FAULT
     }
 
     /**
@@ -114,7 +117,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         List<Action> actions = new ArrayList<>(
                 List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT, Action.CHANGE_FEATURE));
         Stream.of(Action.values())
-                .filter(action -> action != Action.OLDER_OBJECT && random.nextInt(3) == 0)
+                .filter(action ->
+                        action != Action.OLDER_OBJECT && action != Action.NODE_FAULT && random.nextInt(3) == 0)
                 .forEach(actions::add);
         if (actions.contains(Action.OLDER_COPY)) {
             // A copy is older only if something has changed since.
@@ -135,7 +139,9 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                 seed,
                 store,
                 policy,
-                Stream.concat(steps.stream(), olderObjects(seed, actions)).toList());
+                Stream.of(steps.stream(), olderObjects(seed, actions), nodeFaults(seed, actions))
+                        .flatMap(part -> part)
+                        .toList());
     }
 
     /**
@@ -149,6 +155,13 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         }
         return Stream.of(Action.OLDER_OBJECT, oneOf(actions, random), Action.OLDER_OBJECT, oneOf(actions, random))
                 .map(action -> step(action, random));
+    }
+
+    /** Returns further steps for a fifth of the seeds, like {@link #olderObjects}. */
+    private static Stream<Step> nodeFaults(long seed, List<Action> actions) {
+        Random random = new Random(new SplittableRandom(seed).split().split().nextLong());
+        return IntStream.range(0, seed % 5 == 0 ? 6 : 0)
+                .mapToObj(i -> step(i % 2 == 0 ? Action.NODE_FAULT : oneOf(actions, random), random));
     }
 
     private static Step step(Action action, Random random) {

@@ -368,6 +368,7 @@ final class Model {
                 String.valueOf(world.etcd().users().get(NEIGHBOUR_ID)),
                 world.objects().values().stream()
                         .filter(object -> object.name().startsWith("globe"))
+                        .filter(object -> object.text("spec", "nodeName").isEmpty()) // pods leave lost nodes
                         .map(object -> List.of(object.id(), object.uid(), object.object("spec"), object.object("data")))
                         .toList());
     }

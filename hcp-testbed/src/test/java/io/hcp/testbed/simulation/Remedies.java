@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import io.hcp.api.Condition;
 import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -27,6 +28,8 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
     static String problem(ClusterObject tenant) {
         return tenant.objects("status", "conditions").stream()
                 .filter(condition -> "False".equals(condition.get("status")))
+                .filter(condition ->
+                        !Condition.HIGHLY_AVAILABLE.equals(condition.get("type"))) // may be false by choice
                 .map(condition -> String.valueOf(condition.get("message")))
                 .distinct()
                 .collect(Collectors.joining(" / "));

@@ -18,6 +18,7 @@ import io.hcp.core.internal.cluster.gateway.Endpoints;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
@@ -52,7 +53,7 @@ final class SimulatedProcess {
             EtcdAuth.class,
             EtcdCluster.class,
             PostgresqlClient.class);
-    private static final Set<String> LOCAL = Set.of("close", "leave", "connect", "keys", "toString");
+    private static final Set<String> LOCAL = Set.of("close", "leave", "connect", "keys", "handshake", "toString");
     private static final Duration WATCH_LAG = Duration.ofSeconds(2);
     private static final Duration LATE = Duration.ofSeconds(9);
     private static final Duration SUSPENSION = Duration.ofSeconds(70);
@@ -143,7 +144,12 @@ final class SimulatedProcess {
         cluster.time().setAhead(ahead);
     }
 
+    void cutOffFrom(String node) {
+        cluster.cutOffFrom(pod -> new PodView(pod).node().equals(Optional.of(node)));
+    }
+
     void heal() {
+        cluster.cutOffFrom(pod -> false);
         faults.clear();
         untilSuspension = -1;
         setClockAhead(Duration.ZERO);

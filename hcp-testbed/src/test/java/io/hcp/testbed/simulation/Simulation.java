@@ -43,6 +43,7 @@ public final class Simulation {
     private final Random random;
     private final Scheduler scheduler;
     private final SnapshotFiles snapshots;
+    private final NodeFaults nodes;
 
     /** The outcome of a history. */
     public record Result(History history, List<String> story, Trace trace, Optional<Violation> violation) {
@@ -65,6 +66,7 @@ public final class Simulation {
     private Simulation(History history, SnapshotFiles snapshots) {
         this.history = history;
         this.snapshots = snapshots;
+        this.nodes = new NodeFaults(world, trace, history);
         this.random = new Random(history.seed());
         this.scheduler = new Scheduler(world.time(), random);
     }
@@ -96,8 +98,8 @@ public final class Simulation {
         prepareStore();
         createNeighbour(platform);
         Model model = new Model(world, snapshots, trace, databases, history.store());
-        Actions actions =
-                new Actions(world, new Calls(platform, model, snapshots), new Commands(world, platform, model));
+        Actions actions = new Actions(
+                world, new Calls(platform, model, snapshots), new Commands(world, platform, model), nodes, model);
         if (history.store() == History.Store.ADOPTED) {
             adopt(platform, model, actions);
         } else {
@@ -118,6 +120,7 @@ public final class Simulation {
         }
         pass(BETWEEN_REMEDIES, model);
         processes.forEach(SimulatedProcess::heal);
+        nodes.heal();
         world.pods().lackImages(image -> false);
         world.breakPods(pod -> false);
         converge(model, actions);
@@ -178,6 +181,7 @@ public final class Simulation {
     private void pass(Duration duration, Model model, Runnable afterEachTurn) {
         scheduler.run(duration, () -> {
             model.check();
+            nodes.check();
             afterEachTurn.run();
             processes.replaceAll(process -> process.isDead() ? start() : process);
             return false;

@@ -57,6 +57,7 @@ class StoredPodsTest {
             // The data record, which earlier versions ignore.
             "TenantControlPlane .*: status\\.dataRecord",
             "Secret .*-ca: metadata\\.annotations\\.hcp\\.io/data-record",
+            "TenantControlPlane .*: status\\.conditions\\.HighlyAvailable\\..*", // not in earlier versions
             "DataStore .*: status\\.checkedAt",
             // Messages are for people, and were reworded. Status, reason and transition time must not change.
             "(TenantControlPlane|DataStore) .*: status\\.conditions\\.\\w+\\.message",

@@ -6,10 +6,12 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Endpoints;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.usage.StoredSize;
 import io.hcp.pki.TenantPki;
 import io.hcp.testbed.fake.InsideTenants.Visit;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +47,16 @@ final class FakeEndpoints implements Endpoints {
         read(server, authorities, List.of("/metrics"))
                 .forEach(response -> response.text().lines().forEach(size::line));
         return size;
+    }
+
+    @Override
+    public Handshake handshake(String podAddress, Duration limit) {
+        return cluster.handshake(() -> world().list(Kind.POD, Map.of()).stream()
+                .filter(pod -> new PodView(pod).address().equals(Optional.of(podAddress)))
+                .filter(pod -> !world().machines().isOnLostNode(pod) && cluster.reaches(pod))
+                .map(pod -> world().isBroken(pod) ? Handshake.REFUSED : Handshake.COMPLETED)
+                .findFirst()
+                .orElse(Handshake.SILENT));
     }
 
     private UnderWorld world() {
@@ -93,8 +105,8 @@ final class FakeEndpoints implements Endpoints {
     }
 
     private HttpAnswer read(String tenant, String path) {
-        return path.equals(READY)
-                ? new HttpAnswer(200, "ok")
+        return path.startsWith(READY)
+                ? inside().readiness(tenant, path)
                 : inside().read(tenant, path)
                         .map(json -> new HttpAnswer(200, json))
                         .orElseGet(() -> new HttpAnswer(404, "{}"));

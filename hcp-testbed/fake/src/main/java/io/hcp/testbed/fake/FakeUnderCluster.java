@@ -27,7 +27,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,9 @@ public final class FakeUnderCluster implements UnderCluster {
     private volatile ClusterObject processLease;
 
     private final Map<String, Runnable> asleep = new ConcurrentHashMap<>();
+    private final AtomicLong handshakes = new AtomicLong();
+    private volatile Predicate<ClusterObject> outOfReach = pod -> false;
+    private volatile boolean busy;
     private volatile boolean woken;
 
     private long writes;
@@ -147,6 +152,31 @@ public final class FakeUnderCluster implements UnderCluster {
         synchronized (requests) {
             return List.copyOf(requests);
         }
+    }
+
+    /** Keeps this JVM from reaching matching pods at their IP addresses. It still reaches the API server. */
+    public void cutOffFrom(Predicate<ClusterObject> pods) {
+        outOfReach = pods;
+    }
+
+    boolean reaches(ClusterObject pod) {
+        return !outOfReach.test(pod);
+    }
+
+    /** Sets whether this JVM has a backlog of requests. */
+    public void setBusy(boolean backlog) {
+        busy = backlog;
+    }
+
+    /** Returns how often this JVM has connected to the IP address of a pod. */
+    public long handshakes() {
+        return handshakes.get();
+    }
+
+    <T> T handshake(Supplier<T> attempt) {
+        requireAlive();
+        handshakes.incrementAndGet();
+        return attempt.get();
     }
 
     /** Returns the kinds that this JVM has listed and watched. */
@@ -436,7 +466,7 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public boolean isBusy() {
-        return false;
+        return busy;
     }
 
     @Override
@@ -479,6 +509,11 @@ public final class FakeUnderCluster implements UnderCluster {
             }
             return read(() -> new FakeUnderNodes(world).summary(node));
         };
+    }
+
+    @Override
+    public Object client() {
+        return time;
     }
 
     @Override

@@ -151,6 +151,14 @@ final class FakeUnderObjects implements ClusterObjects {
     }
 
     @Override
+    public ClusterObject replacePodStatus(ClusterObject pod) {
+        return ask(
+                "replaceStatus",
+                pod.kind(),
+                () -> cluster.read(() -> world.machines().writeStatus(pod)));
+    }
+
+    @Override
     public Optional<ClusterObject> delete(Lease lease, ClusterObject object) {
         return ask(
                 "delete",

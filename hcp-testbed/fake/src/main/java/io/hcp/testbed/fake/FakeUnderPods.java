@@ -30,7 +30,7 @@ final class FakeUnderPods implements Pods {
     public Answer ask(String pod, TenantPki authorities) {
         return cluster.read(() -> cluster.world()
                 .get(Kind.POD, pod)
-                .filter(UnderBudgets::isReady)
+                .filter(this::answers)
                 .filter(found -> ApiServerInPod.trusts(cluster.world(), found, authorities))
                 .map(found -> ApiServerInPod.answer(cluster.world(), found))
                 .orElse(Answer.NONE));
@@ -40,7 +40,7 @@ final class FakeUnderPods implements Pods {
     public Reading<ApiMetrics> metrics(String pod, TenantPki authorities) {
         return cluster.read(() -> cluster.world()
                 .get(Kind.POD, pod)
-                .filter(UnderBudgets::isReady)
+                .filter(this::answers)
                 .filter(found -> ApiServerInPod.trusts(cluster.world(), found, authorities))
                 .map(found -> Reading.of(cluster.world()
                         .loads()
@@ -55,15 +55,15 @@ final class FakeUnderPods implements Pods {
     public Optional<String> shown(String pod, int port) {
         return cluster.read(() -> cluster.world()
                 .get(Kind.POD, pod)
-                .filter(UnderBudgets::isReady)
+                .filter(this::answers)
                 .flatMap(found -> ApiServerInPod.shown(cluster.world(), found, port)));
     }
 
     /** Reports that no Konnectivity agents are connected, since simulated tenants have no nodes. */
     @Override
     public Optional<TunnelState> tunnel(String pod) {
-        return cluster.read(() ->
-                cluster.world().get(Kind.POD, pod).filter(UnderBudgets::isReady).map(found -> new TunnelState(0, 0)));
+        return cluster.read(
+                () -> cluster.world().get(Kind.POD, pod).filter(this::answers).map(found -> new TunnelState(0, 0)));
     }
 
     @Override
@@ -75,7 +75,7 @@ final class FakeUnderPods implements Pods {
     public Pods.PodPort open(String pod, int port) {
         String service = cluster.read(() -> cluster.world()
                 .get(Kind.POD, pod)
-                .filter(UnderBudgets::isReady)
+                .filter(this::answers)
                 .map(found -> pod.substring(0, pod.lastIndexOf('-')))
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.IO, "pod " + pod + " cannot be reached", "check that the pod is running")));
@@ -114,7 +114,7 @@ final class FakeUnderPods implements Pods {
     public TenantConnection connect(String pod, TenantPki authorities) {
         UnderWorld world = cluster.world();
         return (method, path, body, headers) -> cluster.read(() -> world.get(Kind.POD, pod)
-                .filter(UnderBudgets::isReady)
+                .filter(this::answers)
                 .filter(found -> ApiServerInPod.isKnown(world, found, authorities))
                 .map(found -> ApiServerInPod.trusts(world, found, authorities)
                         ? answer(found, authorities).send(method, path, body, headers)
@@ -136,6 +136,10 @@ final class FakeUnderPods implements Pods {
                 : world.apiServers()
                         .answer(pod, method, path)
                         .orElseGet(() -> objects.send(method, path, body, headers));
+    }
+
+    private boolean answers(ClusterObject pod) {
+        return UnderBudgets.isReady(pod) && !cluster.world().machines().isOnLostNode(pod);
     }
 
     private void storeObject(String pod, TenantObject object) {

@@ -1,6 +1,7 @@
 package io.hcp.testbed.fake;
 
 import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ public final class InsideTenants {
     private final List<String> written = new ArrayList<>();
     private final Map<String, Integer> listings = new HashMap<>();
     private Predicate<String> refused = path -> false;
+    private Predicate<String> withoutKms = tenant -> false;
     private Predicate<String> cutOff = tenant -> false;
 
     InsideTenants() {}
@@ -147,6 +149,17 @@ public final class InsideTenants {
     synchronized void forget(String tenant) {
         objects.remove(tenant);
         edited.removeIf(path -> path.startsWith(tenant + "/"));
+    }
+
+    /** Makes the KMS health check of the tenants with matching names fail. */
+    public synchronized void failKms(Predicate<String> tenants) {
+        withoutKms = tenants;
+    }
+
+    synchronized HttpAnswer readiness(String tenant, String path) {
+        return withoutKms.test(tenant) && !path.contains("exclude=kms-providers")
+                ? new HttpAnswer(500, "[-]kms-providers failed: reason withheld")
+                : new HttpAnswer(200, "ok");
     }
 
     synchronized boolean isCutOff(String tenant) {

@@ -4,6 +4,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,6 +63,7 @@ final class UnderControllers {
         }
         long before = world.entries().changes();
         garbage.collect();
+        world.machines().settle();
         statefulSets.letClaimsGo();
         workloads(Kind.DEPLOYMENT).forEach(pods::adopt);
         workloads(Kind.STATEFUL_SET).forEach(pods::adopt);
@@ -69,7 +71,8 @@ final class UnderControllers {
         workloads(Kind.STATEFUL_SET).forEach(statefulSets::settle);
         budgets.settle();
         settledAt = world.entries().changes() == before ? before : -1;
-        settledUntil = pods.untilChange();
+        settledUntil =
+                Collections.min(List.of(pods.untilChange(), world.machines().untilChange()));
     }
 
     /**
@@ -92,7 +95,9 @@ final class UnderControllers {
         int desired = (int) deployment.number("spec", "replicas");
         List<ClusterObject> fresh = new ArrayList<>();
         List<ClusterObject> old = new ArrayList<>();
-        pods.of(deployment).forEach(pod -> (pod.label(TEMPLATE_HASH).equals(Optional.of(hash)) ? fresh : old).add(pod));
+        pods.of(deployment).stream()
+                .filter(pod -> !pod.isDeleting())
+                .forEach(pod -> (pod.label(TEMPLATE_HASH).equals(Optional.of(hash)) ? fresh : old).add(pod));
         if (deployment.text("spec", "strategy", "type").equals(Optional.of("Recreate"))) {
             old.forEach(world.entries()::remove);
             old.clear();

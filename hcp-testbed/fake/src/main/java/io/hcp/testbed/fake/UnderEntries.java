@@ -2,12 +2,15 @@ package io.hcp.testbed.fake;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +21,7 @@ final class UnderEntries {
     private final SortedMap<String, Entry> entries = new TreeMap<>();
     private SortedMap<String, ClusterObject> snapshot = new TreeMap<>();
     private @Nullable PodIndex podIndex;
+    private Function<ClusterObject, Optional<Instant>> terminatingSince = object -> Optional.empty();
     private long snapshotChanges = -1;
     private long changes;
     private long number;
@@ -49,8 +53,20 @@ final class UnderEntries {
         changed(entry.live());
     }
 
+    /** Makes {@link #remove} only set the deletion timestamp of matching objects. */
+    void keepTerminating(Predicate<ClusterObject> objects, VirtualTime time) {
+        terminatingSince = object -> objects.test(object) ? Optional.of(time.instant()) : Optional.empty();
+    }
+
     /** Removes an object, ignoring its finalizers. */
     void remove(ClusterObject object) {
+        Optional<Instant> since = live(object.id()).flatMap(terminatingSince);
+        if (since.isPresent()) {
+            live(object.id())
+                    .filter(live -> !live.isDeleting())
+                    .ifPresent(live -> place(live.with(since.get().toString(), "metadata", "deletionTimestamp")));
+            return;
+        }
         entries.remove(object.id());
         changed(object);
     }

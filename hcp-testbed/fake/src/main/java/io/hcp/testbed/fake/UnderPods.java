@@ -171,6 +171,9 @@ public final class UnderPods {
 
     /** Returns the eligible node with the fewest pods. */
     private Optional<String> node(ClusterObject pod) {
+        if (world.machines().exist()) {
+            return world.machines().choose(pod);
+        }
         List<ClusterObject> pods = world.entries().all(Kind.POD);
         return world.entries().all(Kind.NODE).stream()
                 .filter(node -> isSelected(pod, node))
@@ -208,7 +211,8 @@ public final class UnderPods {
      */
     boolean isScheduled(ClusterObject pod) {
         return pod.text("spec", "nodeName").isPresent()
-                || (bound(pod).isEmpty()
+                || (!world.machines().exist()
+                        && bound(pod).isEmpty()
                         && (pod.object("spec", "nodeSelector").isEmpty()
                                 || world.entries().all(Kind.NODE).isEmpty()));
     }
@@ -230,6 +234,7 @@ public final class UnderPods {
     boolean isUp(ClusterObject pod) {
         return world.apiServers().start(pod)
                 && !world.isBroken(pod)
+                && !world.machines().isOnLostNode(pod)
                 && !world.time().instant().isBefore(readyFrom(pod))
                 && isScheduled(pod)
                 && containers(pod).stream().noneMatch(container -> isMissing(pod, container) || ends(container));
@@ -269,8 +274,11 @@ public final class UnderPods {
                 && missingImages.test(String.valueOf(container.get("image")));
     }
 
-    /** Writes a pod's status as the kubelet does, and returns {@code ready}. */
+    /** Writes a pod's status as the kubelet does, unless its node is lost. Returns whether the status says ready. */
     boolean writeReadiness(ClusterObject pod, boolean ready) {
+        if (world.machines().isOnLostNode(pod)) {
+            return UnderBudgets.isReady(pod);
+        }
         Map<String, Object> status = status(pod, ready);
         if (!status.equals(pod.object("status"))) {
             world.entries().place(pod.with(status, "status"));
@@ -298,6 +306,10 @@ public final class UnderPods {
         }
         boolean pulled = containers(pod).stream().noneMatch(container -> isMissing(pod, container));
         status.put("phase", pulled ? "Running" : "Pending");
+        if (world.machines().exist()) {
+            int number = Integer.parseInt(pod.uid().orElseThrow().replaceAll("\\D", ""));
+            status.put("podIP", "10.129." + number / 256 % 256 + "." + number % 256);
+        }
         status.put("conditions", List.of(Map.of("type", "Ready", "status", ready ? "True" : "False")));
         statuses(pod, "initContainers", pulled, ready).ifPresent(all -> status.put("initContainerStatuses", all));
         statuses(pod, "containers", pulled, ready).ifPresent(all -> status.put("containerStatuses", all));

@@ -1,5 +1,6 @@
 package io.hcp.testbed.fake;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -62,7 +63,7 @@ final class UnderStatefulSets {
     void letClaimsGo() {
         for (ClusterObject claim : world.entries().all(Kind.VOLUME_CLAIM)) {
             boolean used = world.entries().all(Kind.POD).stream()
-                    .anyMatch(pod -> claim.name().equals(DATA_CLAIM + pod.name()));
+                    .anyMatch(pod -> claim.name().equals(DATA_CLAIM + pod.name()) && pods.isScheduled(pod));
             if (claim.isDeleting() && !used) {
                 List<String> left = claim.texts("metadata", "finalizers").stream()
                         .filter(finalizer -> !finalizer.equals(CLAIM_FINALIZER))
@@ -89,6 +90,8 @@ final class UnderStatefulSets {
                                 "Create Pod %s in StatefulSet %s failed error: %s".formatted(name, set.name(), why)));
             }
         }
+        // The controller also recreates the missing claims of pending pods.
+        pods.of(set).stream().filter(pod -> !pods.isScheduled(pod)).forEach(pod -> claimInTheWay(set, pod.name()));
         writeStatus(set, desired, hash);
     }
 
@@ -100,6 +103,7 @@ final class UnderStatefulSets {
      * Creates a pod's missing PersistentVolumeClaims. Returns an error message if one of the claims is still
      * terminating, which prevents the creation of the pod.
      */
+    @CanIgnoreReturnValue
     private Optional<String> claimInTheWay(ClusterObject set, String pod) {
         Optional<String> inTheWay = Optional.empty();
         for (Map<String, Object> tree : set.objects("spec", "volumeClaimTemplates")) {
@@ -135,9 +139,10 @@ final class UnderStatefulSets {
     private void bindClaims(List<ClusterObject> members) {
         members.stream()
                 .filter(pods::isScheduled)
-                .flatMap(pod -> claim(DATA_CLAIM + pod.name()).stream())
-                .filter(claim -> claim.text("status", "phase").equals(Optional.of("Pending")))
-                .forEach(claim -> world.entries().place(claim.with("Bound", "status", "phase")));
+                .forEach(pod -> claim(DATA_CLAIM + pod.name())
+                        .filter(claim -> claim.text("status", "phase").equals(Optional.of("Pending")))
+                        .ifPresent(claim -> world.entries()
+                                .place(world.machines().bind(claim, pod).with("Bound", "status", "phase"))));
     }
 
     /** Writes the status of a StatefulSet and its pods. An etcd pod is only ready if its etcd cluster has a quorum. */

@@ -43,6 +43,7 @@ public final class UnderWorld {
     private final SortedMap<String, String> written = new TreeMap<>();
     private final Map<String, FakeUnderCluster> instances = new ConcurrentHashMap<>();
     private final Map<Preemption, FakeUnderCluster> preempted = new ConcurrentHashMap<>();
+    private final UnderMachines machines = new UnderMachines(this);
     private final UnderControllers controllers = new UnderControllers(this);
     private Predicate<ClusterObject> broken = pod -> false;
     private Predicate<String> absent = pod -> false;
@@ -65,6 +66,7 @@ public final class UnderWorld {
         this.etcd = etcd.orElseGet(() -> FakeEtcd.guarded(time));
         this.ownEtcds = new OwnEtcds(time, name -> entries.live(key(Kind.SECRET, name)));
         this.api = new UnderApiServer(entries, time, inside, controllers::defaults);
+        entries.keepTerminating(machines::keepsTerminating, time);
         entries.place(ClusterObject.named(Kind.NAMESPACE, "", NAMESPACE).with(uid, "metadata", "uid"));
     }
 
@@ -261,6 +263,11 @@ public final class UnderWorld {
     /** Returns the pod simulation, which can reject pods and fail image pulls. */
     public UnderPods pods() {
         return controllers.pods();
+    }
+
+    /** Returns the node simulation, in which nodes can be lost. */
+    public UnderMachines machines() {
+        return machines;
     }
 
     /** Returns the Service simulation, which assigns addresses and node ports. */

@@ -2,6 +2,7 @@ package io.hcp.core.internal.blueprint;
 
 import io.hcp.api.model.Component;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.catalog.Release;
 import io.hcp.pki.Authority;
@@ -83,6 +84,10 @@ public record BlueprintInput(
 
     Map<String, String> placed(Component component) {
         return topology.flags(component, this);
+    }
+
+    PerformanceProfile performance() {
+        return PodTopology.performance(tenant.controlPlane());
     }
 
     String clusterDomain() {

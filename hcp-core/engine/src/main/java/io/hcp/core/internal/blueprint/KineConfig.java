@@ -38,6 +38,13 @@ final class KineConfig {
                 .formatted(store.endpoints().get(0), id, store.verifiesHostname() ? "verify-full" : "verify-ca");
         Map<Path, ConfigFile> files = new HashMap<>(Map.of(authorities, ConfigFile.of(store.trustBundle())));
         Flags flags = new Flags();
+        if (input.revision() >= Blueprint.OUTLASTS_OUTAGES) {
+            // After a failover, the former primary may return at its address as a read-only server. kine must not
+            // connect to it. The lifetime moves its writes off a server that became read-only without closing
+            // connections. kine's poll for watches keeps its connection until a query fails.
+            database += "&target_session_attrs=read-write";
+            flags.set("datastore-connection-max-lifetime", "1m");
+        }
         if (store.password().isPresent()) {
             Path login = layout.config("datastore-login.conf");
             files.put(login, serviceFile(store.password().get()));
@@ -54,7 +61,10 @@ final class KineConfig {
         }
         flags.file("ca-file", authorities)
                 .set("listen-address", socket(input))
-                .set("metrics-bind-address", input.listens(Component.KINE) + ":" + health)
+                .set(
+                        "metrics-bind-address",
+                        BlueprintInput.url(input.listens(Component.KINE), health)
+                                .getAuthority())
                 .set("datastore-max-open-connections", CONNECTIONS)
                 .set("datastore-max-idle-connections", CONNECTIONS / 2)
                 .add(input.tenant().controlPlane().kine().extraArgs());

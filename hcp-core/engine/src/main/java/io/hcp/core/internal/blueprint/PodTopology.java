@@ -1,9 +1,11 @@
 package io.hcp.core.internal.blueprint;
 
 import io.hcp.api.model.Component;
+import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.NetworkProfile;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.Port;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.konnectivity.TunnelServer;
@@ -98,6 +100,11 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
                 : tenant.dataStore().etcd().members().orElse(1);
     }
 
+    /** Returns the performance profile in effect. Tenants that were stored without one run as {@code Compact}. */
+    public static PerformanceProfile performance(ControlPlaneProfile profile) {
+        return profile.performanceProfile().orElse(PerformanceProfile.COMPACT);
+    }
+
     /** Returns the DNS names of the etcd members, in ordinal order. */
     public List<String> etcdHosts() {
         return founders().stream().map(this::host).toList();
@@ -149,11 +156,11 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     @Override
     public Map<String, String> flags(Component component, BlueprintInput input) {
         return switch (component) {
-            case ETCD -> etcd(input).add(etcdAtRest(input.revision()).values()).values();
+            case ETCD -> etcd(input).add(etcdTuning(input).values()).values();
             case KINE, KONNECTIVITY_SERVER -> Map.of();
             case KUBE_APISERVER -> apiServerFlags(input).values();
             case KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER ->
-                election(component, input.revision()).values();
+                election(component, input).values();
         };
     }
 
@@ -240,6 +247,9 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
                 .set("shutdown-send-retry-after", "true")
                 .set("shutdown-watch-termination-grace-period", "10s")
                 .set("goaway-chance", input.revision() < WITH_ADVISED_GOAWAY ? "0.01" : "0.001");
+        if (input.performance() == PerformanceProfile.LARGE) {
+            flags.set("max-requests-inflight", "1200").set("max-mutating-requests-inflight", "600");
+        }
         if (input.tenant().kubernetes().auditPolicy().isPresent()) {
             // Write the audit log to standard output. The API server's own log goes to standard error, so the two do
             // not mix.
@@ -249,18 +259,21 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     }
 
     /**
-     * Returns the leader election flags, tuned to reduce load. Lease renewals are the largest load in an idle tenant,
-     * because each passes through the API server, etcd and every Lease watch. Renewing every 3 s instead of 2 s saves a
-     * third of that load without delaying failover. A much longer period would slow down startup, because a component
-     * that cannot reach the API server waits one period before it retries.
+     * Returns the leader election flags. The retry period is also the period of Lease renewals, which are the largest
+     * load in an idle tenant.
      *
-     * <p>The scheduler can use a longer period. It starts its election only once the API server is ready, and it
-     * releases its Lease on shutdown. Its lease duration is twice the default, which delays failover only after a
-     * crash.
+     * <p>The controller manager's first attempt always comes before the API server has created the RBAC roles, so a new
+     * tenant is not ready until its second attempt. It retries after 1 s, or after 3 s in profile {@code Compact}.
+     *
+     * <p>The scheduler starts its election only once the API server is ready, and releases its Lease on shutdown. In
+     * profile {@code Compact} its lease duration is twice the default, which delays failover only after a crash.
      */
-    private static Flags election(Component component, int revision) {
+    private static Flags election(Component component, BlueprintInput input) {
         Flags flags = new Flags().set("leader-elect", "true");
-        return component == Component.KUBE_SCHEDULER && isLighter(component, revision)
+        if (input.performance() != PerformanceProfile.COMPACT) {
+            return flags.set("leader-elect-retry-period", component == Component.KUBE_SCHEDULER ? "3s" : "1s");
+        }
+        return component == Component.KUBE_SCHEDULER && isLighter(component, input.revision())
                 ? flags.set("leader-elect-lease-duration", "30s")
                         .set("leader-elect-renew-deadline", "18s")
                         .set("leader-elect-retry-period", "9s")
@@ -296,25 +309,27 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     }
 
     /**
-     * Returns the flags that reduce etcd's load when the tenant is idle.
+     * Returns the flags that tune etcd. HTTP gets a separate port, as etcd recommends, so that gRPC uses its own
+     * transport instead of Go's HTTP server.
      *
-     * <p>Watch progress notifications are sent less often. With kubeadm's flags, each of the API server's 70 watches
-     * gets one every 5 s. Since Kubernetes 1.31 the API server requests them on demand. The interval therefore only has
-     * to be shorter than the 5 minutes of revisions that compaction keeps.
+     * <p>Watch progress notifications keep the bookmarks of quiet watches current, so that more of them can resume at a
+     * new API server. Each of the API server's 70 watches gets one every 5 s, as with kubeadm. Profile {@code Compact}
+     * only keeps the interval below the 5 minutes of revisions that compaction leaves.
      *
-     * <p>HTTP gets a separate port, as etcd recommends, so that gRPC uses its own transport instead of Go's HTTP
-     * server.
-     *
-     * <p>The backend batch interval is longer, because its timer also fires when etcd is idle. This does not affect
-     * durability, since a write is acknowledged once it is in the WAL.
+     * <p>{@code Compact} also has a longer backend batch interval, because that timer also fires when etcd is idle. This
+     * does not affect durability, since a write is acknowledged once it is in the WAL.
      */
-    private static Flags etcdAtRest(int revision) {
-        if (!isLighter(Component.ETCD, revision)) {
+    private static Flags etcdTuning(BlueprintInput input) {
+        String http = url(Blueprint.LOOPBACK.toString(), ETCD_HTTP);
+        if (input.performance() != PerformanceProfile.COMPACT) {
+            return new Flags().set("watch-progress-notify-interval", "5s").set("listen-client-http-urls", http);
+        }
+        if (!isLighter(Component.ETCD, input.revision())) {
             return new Flags().set("watch-progress-notify-interval", "30s");
         }
         return new Flags()
                 .set("watch-progress-notify-interval", "2m")
-                .set("listen-client-http-urls", url(Blueprint.LOOPBACK.toString(), ETCD_HTTP))
+                .set("listen-client-http-urls", http)
                 .set("backend-batch-interval", "500ms");
     }
 

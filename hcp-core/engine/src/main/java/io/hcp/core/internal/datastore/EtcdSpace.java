@@ -180,9 +180,7 @@ public record EtcdSpace(long sizeBytes, long usedBytes, long quotaBytes, boolean
                             .orElseThrow());
         }
         for (Map.Entry<URI, MemberStatus> member : leaderLast(members)) {
-            if (member.getValue().isLeader()) {
-                handOver(cluster, member.getKey(), member.getValue());
-            }
+            handOver(cluster, member.getKey(), member.getValue());
             cluster.defragment(member.getKey());
         }
         takeWrites(cluster);
@@ -232,7 +230,11 @@ public record EtcdSpace(long sizeBytes, long usedBytes, long quotaBytes, boolean
                 .toList();
     }
 
-    private static void handOver(EtcdCluster cluster, URI endpoint, MemberStatus leader) {
+    /** Transfers the leadership to another voting member, if the member at {@code endpoint} leads. */
+    public static void handOver(EtcdCluster cluster, URI endpoint, MemberStatus leader) {
+        if (!leader.isLeader()) {
+            return;
+        }
         cluster.members().stream()
                 .filter(member -> !member.learner() && member.id() != leader.memberId())
                 .findFirst()

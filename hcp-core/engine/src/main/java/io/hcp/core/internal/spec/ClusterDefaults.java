@@ -9,6 +9,7 @@ import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.ImagePullPolicy;
 import io.hcp.api.model.NetworkProfile;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.Quantity;
 import io.hcp.api.model.RegistrySettings;
 import io.hcp.api.model.ResourceProfile;
@@ -36,15 +37,23 @@ public final class ClusterDefaults {
      */
     private static final Duration STARTUP_TIMEOUT = Duration.ofMinutes(5);
 
-    /**
-     * The API server's default resource requests. As for the components below, they are about twice the CPU and 1.5
-     * times the memory that were measured in idle tenants.
-     */
-    private static final ResourceProfile API_SERVER = requests("100m", "384Mi");
+    /** The number of replicas and of etcd members that {@code highAvailability} asks for. */
+    private static final int REDUNDANT = 3;
 
-    private static final ResourceProfile CONTROLLER_MANAGER = requests("50m", "160Mi");
-    private static final ResourceProfile SCHEDULER = requests("20m", "96Mi");
-    private static final ResourceProfile ETCD = requests("50m", "128Mi");
+    /** The default resource requests of the components. */
+    private record Requests(
+            ResourceProfile apiServer,
+            ResourceProfile controllerManager,
+            ResourceProfile scheduler,
+            ResourceProfile etcd) {}
+
+    /** About twice the CPU and 1.5 times the memory that were measured in idle tenants. */
+    private static final Requests DEFAULT_REQUESTS = new Requests(
+            requests("100m", "384Mi"), requests("50m", "160Mi"), requests("20m", "96Mi"), requests("50m", "128Mi"));
+
+    /** For a tenant that is created with profile {@code Large}, whose heaps grow further between collections. */
+    private static final Requests LARGE = new Requests(
+            requests("500m", "2Gi"), requests("100m", "512Mi"), requests("50m", "256Mi"), requests("200m", "512Mi"));
 
     /**
      * The default memory limit is this multiple of the memory request, or of the default request if that is larger. The
@@ -61,10 +70,35 @@ public final class ClusterDefaults {
      * @param stored the tenant's current spec, if it exists
      */
     public static TenantControlPlane resolve(TenantControlPlane desired, Optional<TenantControlPlane> stored) {
+        return complete(desired.highAvailability() ? redundant(desired, stored) : desired, stored);
+    }
+
+    /** Raises the counts of replicas and members. They may be earlier defaults, which look like the user's choice. */
+    private static TenantControlPlane redundant(TenantControlPlane desired, Optional<TenantControlPlane> stored) {
+        int replicas = raised(
+                desired.controlPlane().replicas(),
+                stored.map(known -> known.controlPlane().replicas()));
+        int members = raised(
+                desired.dataStore().etcd().members(),
+                stored.map(known -> known.dataStore().etcd().members()));
+        TenantControlPlane replicated = desired.withControlPlane(plane -> plane.replicas(replicas));
+        return desired.dataStore().name().isPresent()
+                ? replicated
+                : replicated.withDataStore(store -> store.etcd(etcd -> etcd.members(members)));
+    }
+
+    private static int raised(OptionalInt desired, Optional<OptionalInt> stored) {
+        return Math.max(REDUNDANT, chosen(desired, stored.orElse(OptionalInt.empty()), REDUNDANT));
+    }
+
+    private static TenantControlPlane complete(TenantControlPlane desired, Optional<TenantControlPlane> stored) {
+        boolean createdLarge = stored.isEmpty()
+                && desired.controlPlane().performanceProfile().equals(Optional.of(PerformanceProfile.LARGE));
+        Requests requests = createdLarge ? LARGE : DEFAULT_REQUESTS;
         TenantControlPlane completed = desired.withControlPlane(
-                        controlPlane(desired.controlPlane(), stored.map(TenantControlPlane::controlPlane)))
+                        controlPlane(desired.controlPlane(), stored.map(TenantControlPlane::controlPlane), requests))
                 .withNetworkProfile(network(desired.networkProfile(), stored.map(TenantControlPlane::networkProfile)))
-                .withDataStore(dataStore(desired.dataStore(), stored.map(TenantControlPlane::dataStore)));
+                .withDataStore(dataStore(desired.dataStore(), stored.map(TenantControlPlane::dataStore), requests));
         return SpecDefaults.resolve(completed, stored);
     }
 
@@ -83,17 +117,30 @@ public final class ClusterDefaults {
         return hasRanges ? restricted : FreeRanges.choose(restricted);
     }
 
-    private static ControlPlaneProfile controlPlane(ControlPlaneProfile desired, Optional<ControlPlaneProfile> stored) {
+    private static ControlPlaneProfile controlPlane(
+            ControlPlaneProfile desired, Optional<ControlPlaneProfile> stored, Requests requests) {
         return desired.withReplicas(chosen(
                         desired.replicas(),
                         stored.map(ControlPlaneProfile::replicas).orElse(OptionalInt.empty()),
                         REPLICAS))
-                .withApiServer(component(desired.apiServer(), stored.map(ControlPlaneProfile::apiServer), API_SERVER))
+                .withPerformanceProfile(desired.performanceProfile()
+                        .or(() -> stored.map(ControlPlaneProfile::performanceProfile)
+                                .orElse(Optional.of(PerformanceProfile.STANDARD))))
+                .withApiServer(component(
+                        desired.apiServer(),
+                        stored.map(ControlPlaneProfile::apiServer),
+                        requests.apiServer(),
+                        DEFAULT_REQUESTS.apiServer()))
                 .withControllerManager(component(
                         desired.controllerManager(),
                         stored.map(ControlPlaneProfile::controllerManager),
-                        CONTROLLER_MANAGER))
-                .withScheduler(component(desired.scheduler(), stored.map(ControlPlaneProfile::scheduler), SCHEDULER))
+                        requests.controllerManager(),
+                        DEFAULT_REQUESTS.controllerManager()))
+                .withScheduler(component(
+                        desired.scheduler(),
+                        stored.map(ControlPlaneProfile::scheduler),
+                        requests.scheduler(),
+                        DEFAULT_REQUESTS.scheduler()))
                 .withPods(desired.pods()
                         .withUserIds(desired.pods()
                                 .userIds()
@@ -109,12 +156,15 @@ public final class ClusterDefaults {
         return desired.orElse(stored.orElse(otherwise));
     }
 
+    /** The default limit follows from {@code otherwise} in every profile, so that it is still recognized later. */
     private static ComponentProfile component(
-            ComponentProfile desired, Optional<ComponentProfile> stored, ResourceProfile otherwise) {
+            ComponentProfile desired,
+            Optional<ComponentProfile> stored,
+            ResourceProfile requests,
+            ResourceProfile otherwise) {
         Optional<ResourceProfile> known = stored.map(ComponentProfile::resources);
         Optional<Quantity> limit = known.flatMap(profile -> limit(profile, otherwise));
-        return desired.withResources(
-                limited(resources(desired.resources(), known, otherwise), otherwise, known, limit));
+        return desired.withResources(limited(resources(desired.resources(), known, requests), otherwise, known, limit));
     }
 
     /**
@@ -190,18 +240,19 @@ public final class ClusterDefaults {
      * Fills in the defaults for a dedicated etcd. A tenant on a shared datastore has no such etcd, so its profile is
      * returned unchanged.
      */
-    private static DataStoreProfile dataStore(DataStoreProfile desired, Optional<DataStoreProfile> stored) {
+    private static DataStoreProfile dataStore(
+            DataStoreProfile desired, Optional<DataStoreProfile> stored, Requests requests) {
         return desired.name().isPresent()
                 ? desired
-                : desired.withEtcd(etcd(desired.etcd(), stored.map(DataStoreProfile::etcd)));
+                : desired.withEtcd(etcd(desired.etcd(), stored.map(DataStoreProfile::etcd), requests.etcd()));
     }
 
-    private static EtcdProfile etcd(EtcdProfile desired, Optional<EtcdProfile> stored) {
+    private static EtcdProfile etcd(EtcdProfile desired, Optional<EtcdProfile> stored, ResourceProfile requests) {
         StorageProfile storage = desired.storage();
         return desired.withMembers(chosen(
                         desired.members(), stored.map(EtcdProfile::members).orElse(OptionalInt.empty()), MEMBERS))
                 .withResources(limited(
-                        resources(desired.resources(), stored.map(EtcdProfile::resources), ETCD),
+                        resources(desired.resources(), stored.map(EtcdProfile::resources), requests),
                         ofDatabase(desired),
                         stored.map(EtcdProfile::resources),
                         stored.flatMap(known -> limit(known.resources(), ofDatabase(known)))))

@@ -24,6 +24,7 @@ import io.hcp.core.internal.spec.rules.VolumeRules;
 import io.hcp.core.internal.spec.rules.authentication.IssuerRules;
 import io.hcp.core.internal.spec.rules.component.AdmissionRules;
 import io.hcp.core.internal.spec.rules.component.AuditRules;
+import io.hcp.core.internal.spec.rules.component.EnvironmentRules;
 import io.hcp.core.internal.spec.rules.component.FeatureRules;
 import io.hcp.core.internal.spec.rules.component.FlagRules;
 import io.hcp.core.internal.spec.rules.component.KubeletRules;
@@ -46,6 +47,7 @@ public final class SpecValidator {
     private static final List<Rule> RULES = Stream.of(
                     TenantRules.ALL,
                     FlagRules.ALL,
+                    EnvironmentRules.ALL,
                     FeatureRules.ALL,
                     AdmissionRules.ALL,
                     IssuerRules.ALL,

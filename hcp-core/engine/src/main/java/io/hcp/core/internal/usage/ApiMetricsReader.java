@@ -130,7 +130,7 @@ public final class ApiMetricsReader {
      * @throws IllegalArgumentException if the lines were not the metrics of a kube-apiserver
      */
     public ApiMetrics read() {
-        if (requests.isEmpty() || !process.containsKey("process_start_time_seconds")) {
+        if (!isComplete()) {
             throw new IllegalArgumentException(NONE);
         }
         Map<String, Histogram> byVerb = new HashMap<>();
@@ -148,5 +148,9 @@ public final class ApiMetricsReader {
                 process.getOrDefault("process_start_time_seconds", 0.0),
                 deprecated,
                 process.getOrDefault("serviceaccount_stale_tokens_total", 0.0));
+    }
+
+    boolean isComplete() {
+        return !requests.isEmpty() && process.containsKey("process_start_time_seconds");
     }
 }

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.usage;
 
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -18,6 +19,7 @@ public final class StoredSize {
 
     private static final String NOT_COUNTED = "events";
 
+    private final ApiMetricsReader counters = new ApiMetricsReader();
     private boolean reported;
     private boolean unknown;
     private double bytes;
@@ -32,6 +34,9 @@ public final class StoredSize {
      */
     public void line(String line) {
         String name = MetricLine.name(line);
+        if (!name.endsWith("_bucket")) {
+            counters.line(line);
+        }
         if (name.equals(DATABASE)) {
             databaseBytes =
                     OptionalLong.of((long) MetricLine.after(DATABASE, line).value());
@@ -42,6 +47,11 @@ public final class StoredSize {
             unknown |= counts && of.value() < 0;
             bytes += counts ? of.value() : 0;
         }
+    }
+
+    /** Returns the API server's other metrics, without its latencies; empty if it did not report them. */
+    public Optional<ApiMetrics> counters() {
+        return counters.isComplete() ? Optional.of(counters.read()) : Optional.empty();
     }
 
     /** Returns the size of the database including its free pages, or empty if it was not reported. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.api.model.ComputeResources;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.ImagePullPolicy;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.Quantity;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.fixture.Seeds;
@@ -28,6 +29,7 @@ class ClusterDefaultsTest {
         assertThat(resolve(ACME))
                 .isEqualTo(SpecDefaults.resolve(ACME, Optional.empty())
                         .withControlPlane(c -> c.replicas(2)
+                                .performanceProfile(PerformanceProfile.STANDARD)
                                 .apiServer(a -> a.resources(
                                         r -> r.requests(q -> q.cpu("100m").memory("384Mi"))
                                                 .limits(q -> q.memory("3840Mi"))))

@@ -46,7 +46,10 @@ import io.hcp.core.internal.cluster.etcd.MemberJoin;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
 import io.hcp.core.internal.cluster.etcd.MemberWait;
 import io.hcp.core.internal.cluster.etcd.QuorumRecovery;
+import io.hcp.core.internal.cluster.etcd.StrandedMembers;
+import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
+import io.hcp.core.internal.cluster.probe.ProbeFindings;
 import io.hcp.core.internal.cluster.probe.QuotaSteps;
 import io.hcp.core.internal.cluster.probe.TenantProbe;
 import io.hcp.core.internal.cluster.provisioning.BootstrapSteps;
@@ -131,7 +134,14 @@ final class TenantFeatures implements ManagedTenant {
                 b.apiServers,
                 b.cache.newValue(),
                 b.cache.newValue());
-        probe = new TenantProbe(b.cluster, b.resource, b.workloads, b.certificates, quota, b.cache.newValue());
+        probe = new TenantProbe(
+                b.cluster,
+                b.resource,
+                b.workloads,
+                b.certificates,
+                quota,
+                b.cache.newValue(),
+                new ProbeFindings(b.time, b.resource, b.cache.newValue(), b.cache.newValue()));
 
         var connections = new EtcdConnections(
                 b.cluster.pods(), b.time, b.resource, b.cache, b.workloads, b.certificates, b.stores);
@@ -149,6 +159,7 @@ final class TenantFeatures implements ManagedTenant {
 
         var spec = new SpecSteps(b.cluster, b.resource, b.cache, b.drift, b.stores);
         var served = new ServedCertificates(b.cluster.pods(), b.time, b.workloads, b.certificates, b.journal);
+        var spread = new ReplicaSpread(b.cluster, b.time, b.resource, b.workloads, b.status, b.images);
         var planner = new ProvisioningPlanner(
                 spec,
                 authorities,
@@ -158,7 +169,7 @@ final class TenantFeatures implements ManagedTenant {
                 new DataStoreSteps(b.stores, b.workloads),
                 new EtcdPlanner(etcd, space),
                 new ControlPlaneSteps(b.images, certificates, b.rollout, b.apiServers),
-                new ReadinessSteps(b.rollout, b.apiServers, etcd.starter(), served, members, exposure, kms),
+                new ReadinessSteps(b.rollout, b.apiServers, etcd.starter(), served, members, exposure, kms, spread),
                 new BootstrapSteps(b.cache, b.journal, b.apiServers, probe, etcd.starter(), authorities, credentials),
                 quota,
                 manifests);
@@ -168,7 +179,8 @@ final class TenantFeatures implements ManagedTenant {
                 new SpecReferences(
                         new NamedCertificates(b.cluster, provided), new ContainerSecrets(b.cluster), provided, b.clock),
                 inspector,
-                new TenantObserver(b.workloads, b.certificates, b.renderer, b.drift, b.stores, b.journal),
+                new TenantObserver(
+                        b.workloads, b.certificates, b.renderer, b.drift, b.stores, b.journal, etcd.stranded(), spread),
                 data,
                 planner);
         var resolver = new SpecResolver(new EgressChoice(b.cluster), new NamespaceIds(b.cluster), b.namespace.random());
@@ -245,7 +257,8 @@ final class TenantFeatures implements ManagedTenant {
                 data,
                 resolver);
 
-        conditions = new TenantConditions(data, b.status, probe, certificateStatus, exposure, kms, members, store);
+        conditions =
+                new TenantConditions(data, b.status, probe, certificateStatus, exposure, kms, members, store, spread);
         health = new TenantHealthCheck(b.cluster, b.time, b.resource, b.workloads, b.apiServers);
         monitor = new TenantMonitor(b.resource, b.cache, b.changes, b.journal, b.certificates, inspector, rotations);
     }
@@ -262,7 +275,8 @@ final class TenantFeatures implements ManagedTenant {
                 start,
                 roll,
                 new MemberJoin(b.names, b.resource, b.workloads, connections, roll, waits),
-                new QuorumRecovery(b.resource, b.workloads, b.status, start, roll, waits));
+                new QuorumRecovery(b.resource, b.workloads, b.status, start, roll, waits),
+                new StrandedMembers(b.cluster, b.resource, b.workloads));
     }
 
     private static UpgradeObserver upgrades(TenantBase b, RolloutSteps rollouts) {

@@ -19,6 +19,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.CaPresence;
+import io.hcp.core.internal.cluster.plan.NodeRepairs;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.TenantContent;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
@@ -154,7 +155,8 @@ class ClusterPlansTest {
                 Optional.empty(),
                 false,
                 Map.of(),
-                Served.UNKNOWN);
+                Served.UNKNOWN,
+                NodeRepairs.NONE);
     }
 
     private static Plan plan(TenantControlPlane desired, ObservedClusterTenant observed) {
@@ -264,7 +266,8 @@ class ClusterPlansTest {
                 Optional.empty(),
                 false,
                 Map.of(),
-                Served.UNKNOWN);
+                Served.UNKNOWN,
+                NodeRepairs.NONE);
         assertThat(plan(ACME, gone).obstacles())
                 .extracting(Obstacle::problem)
                 .containsExactly("the CA Secrets of tenant \"acme\" are missing, but its datastore exists");
@@ -291,7 +294,8 @@ class ClusterPlansTest {
                 Optional.empty(),
                 false,
                 Map.of(),
-                Served.UNKNOWN);
+                Served.UNKNOWN,
+                NodeRepairs.NONE);
         assertThat(plan(ACME, lost).obstacles())
                 .singleElement()
                 .extracting(Obstacle::problem)
@@ -320,7 +324,8 @@ class ClusterPlansTest {
                 Optional.empty(),
                 false,
                 Map.of(),
-                Served.UNKNOWN);
+                Served.UNKNOWN,
+                NodeRepairs.NONE);
         assertThat(plan(ACME, left).obstacles())
                 .singleElement()
                 .extracting(Obstacle::remedy)
@@ -348,7 +353,8 @@ class ClusterPlansTest {
                 Optional.empty(),
                 false,
                 Map.of(),
-                Served.UNKNOWN);
+                Served.UNKNOWN,
+                NodeRepairs.NONE);
     }
 
     @Test
@@ -493,7 +499,8 @@ class ClusterPlansTest {
                 Optional.of(part),
                 false,
                 Map.of(),
-                Served.UNKNOWN);
+                Served.UNKNOWN,
+                NodeRepairs.NONE);
     }
 
     @Test

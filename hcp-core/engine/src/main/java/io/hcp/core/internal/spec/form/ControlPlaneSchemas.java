@@ -5,6 +5,7 @@ import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.KmsPlugin;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.SidecarProfile;
 import io.hcp.core.internal.spec.codec.Codecs;
 import io.hcp.core.internal.spec.codec.CollectionCodecs;
@@ -19,6 +20,9 @@ import java.util.List;
 
 /** The fields of {@code spec.controlPlane} and {@code spec.dataStore}. */
 final class ControlPlaneSchemas {
+    private static final String ENV =
+            "Additional environment variables of the container. Must not contain secrets. Not supported by the local backend.";
+
     static final ObjectCodec<ComponentProfile, ComponentProfile.Builder> COMPONENT = new ObjectCodec<>(
             ComponentProfile::builder,
             ComponentProfile.Builder::build,
@@ -29,6 +33,7 @@ final class ControlPlaneSchemas {
                             Codecs.TEXT,
                             ComponentProfile::extraArgs,
                             (b, args) -> b.extraArgs(args)),
+                    Field.map("env", ENV, Codecs.TEXT, ComponentProfile::env, (b, all) -> b.env(all)),
                     Field.group(
                             "resources",
                             "Compute resources of the container.",
@@ -57,7 +62,8 @@ final class ControlPlaneSchemas {
                             "Additional flags of the sidecar, without leading dashes. Flags that hcp depends on are rejected.",
                             Codecs.TEXT,
                             SidecarProfile::extraArgs,
-                            (b, all) -> b.extraArgs(all))));
+                            (b, all) -> b.extraArgs(all)),
+                    Field.map("env", ENV, Codecs.TEXT, SidecarProfile::env, (b, all) -> b.env(all))));
 
     static final ObjectCodec<KmsPlugin, KmsPlugin.Builder> KMS_PLUGIN = new ObjectCodec<>(
             KmsPlugin::builder,
@@ -104,6 +110,18 @@ final class ControlPlaneSchemas {
                             Codecs.INTEGER.limited(count -> count.range(1, 9)),
                             p -> p.replicas().stream().boxed().findAny(),
                             (b, replicas) -> b.replicas(replicas)),
+                    Field.optional(
+                            "performanceProfile",
+                            "Trades idle cost against throughput and quick probes. Defaults to Standard at creation. If unset in an older tenant, Compact applies. Not supported by the local backend.",
+                            Codecs.oneOf(PerformanceProfile.values()),
+                            ControlPlaneProfile::performanceProfile,
+                            (b, profile) -> b.performanceProfile(profile)),
+                    Field.optional(
+                            "rebalance",
+                            "Moves a replica that shares its node with another replica to a node that has returned or was added. Defaults to highAvailability. Not supported by the local backend.",
+                            Codecs.BOOLEAN,
+                            ControlPlaneProfile::rebalance,
+                            (b, rebalance) -> b.rebalance(rebalance)),
                     Field.group(
                             "apiServer",
                             "Settings of kube-apiserver.",
@@ -236,6 +254,7 @@ final class ControlPlaneSchemas {
                                     Codecs.TEXT,
                                     EtcdProfile::extraArgs,
                                     (b, args) -> b.extraArgs(args)),
+                            Field.map("env", ENV, Codecs.TEXT, EtcdProfile::env, (b, all) -> b.env(all)),
                             Field.group(
                                     "resources",
                                     "Compute resources of the container.",

@@ -3,6 +3,7 @@ package io.hcp.core.internal.spec.form;
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.EgressPolicy;
 import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.ExternalTrafficPolicy;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.core.internal.spec.codec.Codec;
 import io.hcp.core.internal.spec.codec.Codecs;
@@ -49,6 +50,12 @@ final class NetworkSchema {
                                     CollectionCodecs.list(Codecs.CIDR).limited(all -> all.maxItems(256)),
                                     NetworkProfile::loadBalancerSourceRanges,
                                     (b, ranges) -> b.loadBalancerSourceRanges(ranges)),
+                            Field.optional(
+                                    "externalTrafficPolicy",
+                                    "External traffic policy of the API server's Service. Defaults to Cluster. Allowed only with exposure LoadBalancer.",
+                                    Codecs.oneOf(ExternalTrafficPolicy.values()),
+                                    NetworkProfile::externalTrafficPolicy,
+                                    (b, policy) -> b.externalTrafficPolicy(policy)),
                             Field.map(
                                     "serviceLabels",
                                     "Additional labels of the API server's Service.",
@@ -153,6 +160,9 @@ final class NetworkSchema {
         return network.rule(
                         "!has(self.loadBalancerClass) || (" + loadBalancer + ")",
                         "remove loadBalancerClass, or set exposure to LoadBalancer")
+                .rule(
+                        "!has(self.externalTrafficPolicy) || (" + loadBalancer + ")",
+                        "remove externalTrafficPolicy, or set exposure to LoadBalancer")
                 .rule(
                         "!has(self.loadBalancerSourceRanges) || self.loadBalancerSourceRanges.size() == 0 || ("
                                 + loadBalancer + ")",

@@ -43,49 +43,56 @@ public final class TenantSchema {
                     .toList());
 
     private static final ObjectCodec<TenantControlPlane, Draft> SPEC = codec(List.of(
-            Field.immutable(Field.optional(
-                    "tenantId",
-                    "ID of the tenant in its datastore. If unset, it is generated at creation. Cannot be changed.",
-                    Codecs.text(Schema.text(ID_IN_ETCD, 63)),
-                    TenantControlPlane::tenantId,
-                    (draft, tenantId) -> draft.tenant.tenantId(tenantId))),
-            Field.group(
-                    "controlPlane",
-                    "Settings of the control plane components and their pods.",
-                    ControlPlaneSchemas.CONTROL_PLANE,
-                    TenantControlPlane::controlPlane,
-                    (draft, profile) -> draft.tenant.controlPlane(profile)),
-            Field.nested("kubernetes", "Kubernetes version and configuration of the tenant cluster.", KUBERNETES),
-            Field.group(
-                    "networkProfile",
-                    "Network settings: the API server's endpoint, the tenant cluster's CIDRs, and the control plane's egress.",
-                    NetworkSchema.NETWORK,
-                    TenantControlPlane::networkProfile,
-                    (draft, profile) -> draft.tenant.networkProfile(profile)),
-            Field.group(
-                    "dataStore",
-                    "Datastore for the tenant's API objects.",
-                    ControlPlaneSchemas.DATA_STORE,
-                    TenantControlPlane::dataStore,
-                    (draft, profile) -> draft.tenant.dataStore(profile)),
-            Field.group(
-                    "pki",
-                    "Settings of the tenant's CAs, certificates and keys.",
-                    PkiSchema.PKI,
-                    TenantControlPlane::pki,
-                    (draft, profile) -> draft.tenant.pki(profile)),
-            Field.group(
-                    "addons",
-                    "Add-ons and manifests that hcp installs in the tenant cluster.",
-                    AddonsSchema.ADDONS,
-                    TenantControlPlane::addons,
-                    (draft, profile) -> draft.tenant.addons(profile)),
-            Field.group(
-                    "lifecycle",
-                    "Deletion policy and maintenance window of the tenant.",
-                    LifecycleSchema.LIFECYCLE,
-                    TenantControlPlane::lifecycle,
-                    (draft, profile) -> draft.tenant.lifecycle(profile))));
+                    Field.immutable(Field.optional(
+                            "tenantId",
+                            "ID of the tenant in its datastore. If unset, it is generated at creation. Cannot be changed.",
+                            Codecs.text(Schema.text(ID_IN_ETCD, 63)),
+                            TenantControlPlane::tenantId,
+                            (draft, tenantId) -> draft.tenant.tenantId(tenantId))),
+                    Field.flag(
+                            "highAvailability",
+                            "Runs at least three replicas and, for a dedicated etcd, three members, spread across nodes. Not supported by the local backend.",
+                            TenantControlPlane::highAvailability,
+                            (draft, enabled) -> draft.tenant.highAvailability(enabled)),
+                    Field.group(
+                            "controlPlane",
+                            "Settings of the control plane components and their pods.",
+                            ControlPlaneSchemas.CONTROL_PLANE,
+                            TenantControlPlane::controlPlane,
+                            (draft, profile) -> draft.tenant.controlPlane(profile)),
+                    Field.nested(
+                            "kubernetes", "Kubernetes version and configuration of the tenant cluster.", KUBERNETES),
+                    Field.group(
+                            "networkProfile",
+                            "Network settings: the API server's endpoint, the tenant cluster's CIDRs, and the control plane's egress.",
+                            NetworkSchema.NETWORK,
+                            TenantControlPlane::networkProfile,
+                            (draft, profile) -> draft.tenant.networkProfile(profile)),
+                    Field.group(
+                            "dataStore",
+                            "Datastore for the tenant's API objects.",
+                            ControlPlaneSchemas.DATA_STORE,
+                            TenantControlPlane::dataStore,
+                            (draft, profile) -> draft.tenant.dataStore(profile)),
+                    Field.group(
+                            "pki",
+                            "Settings of the tenant's CAs, certificates and keys.",
+                            PkiSchema.PKI,
+                            TenantControlPlane::pki,
+                            (draft, profile) -> draft.tenant.pki(profile)),
+                    Field.group(
+                            "addons",
+                            "Add-ons and manifests that hcp installs in the tenant cluster.",
+                            AddonsSchema.ADDONS,
+                            TenantControlPlane::addons,
+                            (draft, profile) -> draft.tenant.addons(profile)),
+                    Field.group(
+                            "lifecycle",
+                            "Deletion policy and maintenance window of the tenant.",
+                            LifecycleSchema.LIFECYCLE,
+                            TenantControlPlane::lifecycle,
+                            (draft, profile) -> draft.tenant.lifecycle(profile))))
+            .limited(TenantSchema::redundancy);
 
     /** The codec of the whole resource. */
     public static final ObjectCodec<TenantControlPlane, Draft> TENANT = codec(List.of(
@@ -96,6 +103,16 @@ public final class TenantSchema {
             .ignoring(StoredObject.FIELDS);
 
     private TenantSchema() {}
+
+    private static Schema redundancy(Schema spec) {
+        String unless = "!self.?highAvailability.orValue(false) || ";
+        return spec.rule(
+                        unless + "self.?controlPlane.?replicas.orValue(3) >= 3",
+                        "highAvailability needs 3 replicas: raise or remove controlPlane.replicas")
+                .rule(
+                        unless + "self.?dataStore.?etcd.?members.orValue(3) >= 3",
+                        "highAvailability needs 3 etcd members: raise or remove dataStore.etcd.members");
+    }
 
     private static ObjectCodec<TenantControlPlane, Draft> codec(List<Field<TenantControlPlane, Draft>> fields) {
         return new ObjectCodec<>(Draft::new, Draft::build, fields);

@@ -29,6 +29,7 @@ public final class LocalRules {
     private static final String NO_SERVICE = "leave it out: local control planes are processes and need no Service";
     private static final Pattern POD_FIELDS = Pattern.compile(
             "^spec\\.(controlPlane\\.(pods|kmsPlugin|registrySettings\\.imagePull|startupTimeout)"
+                    + "|controlPlane\\.(performanceProfile|rebalance)|(controlPlane\\.\\w+|dataStore\\.etcd)\\.env\\b"
                     + "|controlPlane\\.(additional|deployment|\\w+\\.volumeMounts)"
                     + "|(controlPlane\\.\\w+|dataStore\\.etcd)\\.resources\\."
                     + "|dataStore\\.etcd\\.(storage|pods)\\."
@@ -48,6 +49,8 @@ public final class LocalRules {
         NetworkProfile network = tenant.networkProfile();
         network.exposure().ifPresent(exposure -> problems.add(CODE, PATH + "exposure", exposure, NO_SERVICE));
         network.loadBalancerClass().ifPresent(name -> problems.add(CODE, PATH + "loadBalancerClass", name, NO_SERVICE));
+        network.externalTrafficPolicy()
+                .ifPresent(policy -> problems.add(CODE, PATH + "externalTrafficPolicy", policy, NO_SERVICE));
         network.hostname().ifPresent(name -> problems.add(CODE, PATH + "hostname", name, NO_SERVICE));
         network.nodePort().ifPresent(port -> problems.add(CODE, PATH + "nodePort", port, NO_SERVICE));
         if (!network.loadBalancerSourceRanges().isEmpty()) {
@@ -60,6 +63,9 @@ public final class LocalRules {
     }
 
     private static void replicas(TenantControlPlane tenant, Problems problems) {
+        if (tenant.highAvailability()) {
+            problems.add(CODE, "spec.highAvailability", true, "leave it out: a local control plane is on one machine");
+        }
         tenant.controlPlane().replicas().stream()
                 .filter(count -> count > 1)
                 .forEach(count -> problems.add(

@@ -4,6 +4,8 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.credentials.CredentialReconciler;
 import io.hcp.core.internal.cluster.datastore.DataStoreReconciler;
 import io.hcp.core.internal.cluster.etcd.UnreadyMembers;
+import io.hcp.core.internal.cluster.failover.NodeFailover;
+import io.hcp.core.internal.cluster.failover.TenantPlacement;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Presence;
@@ -163,6 +165,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
         private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
 
         private final UnreadyMembers unready = new UnreadyMembers(cluster::later, this::unsettle);
+        private final NodeFailover failover = new NodeFailover(cluster, time, this::placement, this::unsettle);
         private final Map<String, Boolean> mine = new ConcurrentHashMap<>();
         /** The {@code nanoTime} of the last watch event, by tenant. */
         private final Map<String, Long> lastEventAt = new ConcurrentHashMap<>();
@@ -184,6 +187,13 @@ public final class ClusterMaintenance implements MaintainedBackend {
             presence = cluster.announce(this::rearranged, this::preempted);
             askForPause();
             following = cluster.follow(this);
+            failover.start();
+        }
+
+        private Optional<TenantPlacement> placement(String tenant) {
+            return Optional.ofNullable(resourceStates.get(tenant))
+                    .filter(state -> !state.deleting() && pausedUntil(tenant).isEmpty())
+                    .map(ObjectState::placement);
         }
 
         private void askForPause() {
@@ -214,6 +224,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
             if (!until.equals(allPaused)) {
                 allPaused = until;
                 resourceStates.forEach((tenant, state) -> listener.seen(tenant, state.urgent() || maybeUnseen(tenant)));
+                resourceStates.keySet().forEach(failover::changed);
             }
         }
 
@@ -267,6 +278,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
         private void onTenantResource(ClusterObject object) {
             ObjectState fresh = ObjectState.of(object);
             ObjectState before = resourceStates.put(object.name(), fresh);
+            failover.changed(object.name());
             // Report the start of a deletion only once. A repeated event may arrive after the tenant is gone, and would
             // then cancel the creation of a new tenant of the same name.
             if (fresh.deleting() && (before == null || !before.deleting())) {
@@ -426,6 +438,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
             left = true;
             memberships.remove(this);
             unready.clear();
+            failover.close();
             Optional.ofNullable(following).ifPresent(Following::close);
             Optional.ofNullable(presence).ifPresent(Presence::close);
         }

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.controller;
 
 import io.hcp.api.Condition;
+import io.hcp.core.internal.cluster.failover.TenantPlacement;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
@@ -16,7 +17,8 @@ record ObjectState(
         boolean memberUnready,
         Optional<Instant> paused,
         Optional<String> recoverFrom,
-        Optional<Boolean> upgrading) {
+        Optional<Boolean> upgrading,
+        TenantPlacement placement) {
     static ObjectState of(ClusterObject object) {
         long generation = object.generation();
         boolean observed = object.observedGeneration() >= generation;
@@ -31,7 +33,8 @@ record ObjectState(
                 status.isFalse(Condition.DATASTORE_MEMBERS_READY),
                 MaintenancePause.of(object),
                 object.annotation(TenantResource.RECOVER_FROM),
-                upgrading);
+                upgrading,
+                TenantPlacement.of(object));
     }
 
     /** Whether a user has edited the spec or the pause, has requested an upgrade, or has cleared a failed one. */

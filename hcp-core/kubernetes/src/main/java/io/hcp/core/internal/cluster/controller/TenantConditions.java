@@ -5,6 +5,7 @@ import io.hcp.core.internal.cluster.certificates.SecretExposure;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
+import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.probe.TenantProbe;
 import io.hcp.core.internal.cluster.rotation.RotationStore;
 import io.hcp.core.internal.cluster.status.StatusWriter;
@@ -22,7 +23,8 @@ public record TenantConditions(
         SecretExposure exposure,
         KmsCoverage kms,
         MemberReadiness members,
-        RotationStore rotation) {
+        RotationStore rotation,
+        ReplicaSpread spread) {
     public void beforeOperation(Lease lease) {
         data.update(lease);
         certificates.publish(lease);
@@ -30,13 +32,19 @@ public record TenantConditions(
         exposure.recheck(lease);
         probe.unpublishedReach().ifPresent(condition -> status.setCondition(lease, condition));
         rotation.publish(lease);
-        members.update(lease);
+        publishHealth(lease);
     }
 
     public void afterRefusal(Lease lease) {
         exposure.check(lease);
         kms.update(lease);
         certificates.publish(lease);
+        publishHealth(lease);
+    }
+
+    private void publishHealth(Lease lease) {
         members.update(lease);
+        spread.publish(lease);
+        probe.findings().unpublished().forEach(condition -> status.setCondition(lease, condition));
     }
 }

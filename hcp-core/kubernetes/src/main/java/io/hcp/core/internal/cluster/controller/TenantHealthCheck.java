@@ -19,6 +19,7 @@ import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.status.MetricsServerCondition;
+import io.hcp.core.internal.cluster.status.RedundancyCondition;
 import io.hcp.core.internal.cluster.view.ContainerStatusView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.engine.SpecValidCondition;
@@ -89,7 +90,10 @@ public record TenantHealthCheck(
                         status.condition(Condition.KEYS_ROTATED),
                         status.condition(Condition.SECRETS_ISOLATED),
                         status.condition(Condition.STORED_OBJECTS_ENCRYPTED),
-                        status.condition(Condition.API_REACHABLE))
+                        status.condition(Condition.API_REACHABLE),
+                        status.condition(Condition.KMS_AVAILABLE),
+                        status.condition(Condition.RIGHT_SIZED),
+                        RedundancyCondition.of(tenant.object(), () -> pods))
                 .flatMap(Optional::stream)
                 .toList();
     }

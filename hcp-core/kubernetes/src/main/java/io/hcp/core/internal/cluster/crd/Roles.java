@@ -54,9 +54,11 @@ final class Roles {
                 .labelled(AGGREGATE + "edit");
     }
 
-    /** Returns the cluster-wide permissions. The library lists nodes to find an address for NodePort Services. */
+    /** Returns the cluster-wide permissions. The library lists nodes to find an address for NodePort Services, and reads a PersistentVolume to learn whether it is bound to a lost node. */
     static Rule[] cluster() {
-        return new Rule[] {rule("", List.of("nodes"), List.of("list"))};
+        return new Rule[] {
+            rule("", List.of("nodes"), List.of("list")), rule("", List.of("persistentvolumes"), List.of("get"))
+        };
     }
 
     /**
@@ -101,6 +103,8 @@ final class Roles {
             // etcd members are replaced one at a time: serving members are evicted, and the others are deleted.
             rule("", List.of("pods"), List.of("get", "list", "watch", "delete")),
             rule("", List.of("pods/eviction"), List.of("create")),
+            // A failover marks the replicas on a silent node as not ready.
+            rule("", List.of("pods/status"), List.of("update")),
             // Port forwarding reaches a tenant's API servers from outside the cluster network. Newer API servers
             // require both verbs.
             rule("", List.of("pods/portforward"), List.of("get", "create")),

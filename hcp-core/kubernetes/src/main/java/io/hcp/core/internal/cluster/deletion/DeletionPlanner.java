@@ -9,6 +9,7 @@ import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.etcd.EtcdPlanner;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.plan.NodeRepairs;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.TenantContent;
 import io.hcp.core.internal.cluster.record.Served;
@@ -74,7 +75,8 @@ public record DeletionPlanner(
                 stored.recordToDelete().flatMap(record -> stores.tenants().toLeave(record, hasServed)),
                 false,
                 Map.of(),
-                stored.served());
+                stored.served(),
+                NodeRepairs.NONE);
     }
     /** Plans the deletion of a tenant that has already been observed. Makes no API calls. */
     public StepPlan<ClusterStep> plan(TenantControlPlane spec, ObservedClusterTenant observed) {

@@ -139,7 +139,7 @@ public record EndpointSteps(
     private static TenantControlPlane withRanges(TenantControlPlane tenant) {
         NetworkProfile network = tenant.networkProfile();
         return network.address().isPresent() && network.serviceCidrs().isEmpty()
-                ? ClusterDefaults.resolve(tenant, Optional.empty())
+                ? ClusterDefaults.resolve(tenant, Optional.of(tenant))
                 : tenant;
     }
     /**

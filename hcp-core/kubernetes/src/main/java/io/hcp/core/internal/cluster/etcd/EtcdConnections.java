@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.etcd;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
@@ -94,6 +95,7 @@ public record EtcdConnections(
         }
     }
     /** Queries the first of these members, with a short time limit. */
+    @CanIgnoreReturnValue
     <T> T query(List<PodView> members, BiFunction<EtcdClient, List<URI>, T> query) {
         return connect(members.stream().limit(1).toList(), UnaryOperator.identity(), query);
     }

@@ -35,7 +35,12 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         ObservedClusterTenant observed = plan.observed();
         Optional<ClusterObject> rendered = plan.desired().flatMap(DesiredObjects::statefulSet);
         Optional<ObservedMembers> members = find(plan);
-        List<String> lost = members.map(found -> found.lost(observed.volumes())).orElse(List.of());
+        // A member cannot join before it has a node, and waiting for one would hold up all later steps.
+        List<String> lost = members.filter(
+                        any -> observed.repairs().unscheduled().isEmpty())
+                .map(found -> found.lost(observed.volumes()))
+                .orElse(List.of());
+        Optional<String> stranded = observed.repairs().strandedMember();
         int desired = PodTopology.members(plan.spec());
         List<ClusterObject> untouched = List.of();
         if (isRecovery(observed.volumes(), members, desired)) {
@@ -50,6 +55,10 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
             }
         } else if (!lost.isEmpty()) {
             plan.add(steps.replaceMembers(), "members lost their volumes: " + String.join(", ", lost));
+        } else if (stranded.isPresent()) {
+            plan.add(
+                    steps.replaceStranded(stranded.get()),
+                    "the node with the volume of " + stranded.get() + " was deleted or is out of service");
         } else if (members.get().areFewerThan(desired)) {
             plan.add(steps.addMembers(), members.get().shortage(desired));
         } else if (observed.isRoll(rendered.orElseThrow()) || !observed.stale().isEmpty()) {
@@ -57,7 +66,7 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         } else {
             untouched = plan.desired().orElseThrow().datastore();
         }
-        if (members.isPresent() && lost.isEmpty()) {
+        if (members.isPresent() && lost.isEmpty() && stranded.isEmpty()) {
             // Reclaim space last, so that a changed storage quota is already in effect.
             plan.add(space.reclaim(), observed.content().space());
         }
@@ -75,10 +84,7 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         }
     }
 
-    /**
-     * Returns whether the etcd StatefulSet exists. If it does not exist, the control plane is started at the same time
-     * as etcd.
-     */
+    /** Returns whether the etcd StatefulSet exists. */
     public static boolean exists(ClusterPlanBuilder plan) {
         return find(plan).isPresent();
     }

@@ -13,6 +13,7 @@ import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.datastore.EtcdSpace;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
@@ -92,6 +93,22 @@ public record EtcdRoll(
             // The query fails, for example, if no etcd connector is configured.
             LOG.debug("cannot determine whether {} is the etcd leader", member.object(), e);
             return false;
+        }
+    }
+
+    /**
+     * Makes another member the leader if {@code member} leads. etcd does that itself on SIGTERM, but only after it has
+     * begun to close its connections, and writes that other members forward to it meanwhile time out.
+     */
+    private void handOver(Lease lease, PodView member) {
+        try {
+            connections.holding(lease).query(List.of(member), (etcd, endpoints) -> {
+                EtcdSpace.handOver(
+                        etcd.cluster(), endpoints.get(0), etcd.cluster().status(endpoints.get(0)));
+                return true;
+            });
+        } catch (HcpException e) {
+            LOG.debug("cannot move the etcd leadership away from {}", member.object(), e);
         }
     }
 
@@ -178,6 +195,9 @@ public record EtcdRoll(
 
         private void evict(PodView member, StatefulSetView set) {
             requireClaim(member);
+            if (set.replicas() > 1) {
+                handOver(lease, member);
+            }
             Optional<Finding> refused = workloads
                     .objects()
                     .evict(lease, member.object())

@@ -30,7 +30,10 @@ public record EtcdSteps(
         EtcdStart starter,
         EtcdRoll roller,
         MemberJoin join,
-        QuorumRecovery recovery) {
+        QuorumRecovery recovery,
+        StrandedMembers stranded) {
+
+    private static final Duration SCHEDULING = Duration.ofSeconds(30);
     /**
      * Returns the step that starts etcd. For a new tenant all members start. For an existing tenant, the members that
      * still have their volumes start.
@@ -78,15 +81,40 @@ public record EtcdSteps(
     }
     /** Replaces the members whose volumes were lost. */
     ClusterStep replaceMembers() {
-        return ClusterStep.of("replace members", Duration.ofSeconds(20), context -> {
-            images.beforeMembersJoin(context);
-            String replaced = join.replace(
-                    context,
-                    VolumeClaims.of(workloads.claims(), resource.require().volumes())
-                            .renewed());
-            resource.setProvenClaims(provenClaims());
-            return replaced;
-        });
+        return ClusterStep.of("replace members", Duration.ofSeconds(20), this::replaceRenewed);
+    }
+
+    private String replaceRenewed(StepContext context) {
+        images.beforeMembersJoin(context);
+        String replaced = join.replace(
+                context,
+                VolumeClaims.of(workloads.claims(), resource.require().volumes())
+                        .renewed());
+        resource.setProvenClaims(provenClaims());
+        return replaced;
+    }
+
+    /**
+     * Gives a member a new volume, because its volume is on a node that will not return. etcd's membership changes only
+     * once the new pod has a node, so that a full cluster does not hold up the tenant's other changes.
+     */
+    ClusterStep replaceStranded(String member) {
+        return ClusterStep.of("replace stranded member", Duration.ofSeconds(40), context -> {
+                    if (!stranded.isStranded(member)) {
+                        throw context.changedMeanwhile();
+                    }
+                    workloads.claims().stream()
+                            .filter(claim ->
+                                    claim.name().equals(workloads.names().claim(member)))
+                            .forEach(claim -> workloads.objects().delete(context.lease(), claim));
+                    workloads.pod(member).ifPresent(pod -> workloads.objects().delete(context.lease(), pod.object()));
+                    return workloads.awaitPod(
+                                    member, SCHEDULING, pod -> pod.node().isPresent())
+                            ? replaceRenewed(context)
+                            : member + " joins once its new pod has a node";
+                })
+                .losing("deletes PersistentVolumeClaim " + workloads.names().claim(member)
+                        + "; the other members have all data");
     }
 
     ClusterStep addMembers() {

@@ -20,6 +20,7 @@ import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.Presence;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.gateway.Watcher;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.Preemption;
@@ -129,6 +130,11 @@ public final class FabricCluster implements UnderCluster {
     }
 
     @Override
+    public Object client() {
+        return client;
+    }
+
+    @Override
     public Connectors connectors() {
         return connectors;
     }
@@ -166,7 +172,12 @@ public final class FabricCluster implements UnderCluster {
     @Override
     public Following follow(Set<Kind> kinds, Watcher watcher) {
         return new FabricFollowing(
-                client, namespace, kinds.stream().collect(Collectors.toMap(kind -> kind, kind -> "")), watcher);
+                client,
+                namespace,
+                kinds.stream()
+                        .collect(Collectors.toMap(
+                                kind -> kind, kind -> kind.equals(Kind.POD) ? ObjectMetadata.TENANT_LABEL : "")),
+                watcher);
     }
 
     @Override

@@ -46,6 +46,7 @@ public record Kind(String apiVersion, String name, String plural, boolean namesp
 
     public static final Kind NODE = new Kind("v1", "Node", "nodes", false);
 
+    public static final Kind VOLUME = new Kind("v1", "PersistentVolume", "persistentvolumes", false);
     public static final Kind NAMESPACE = new Kind("v1", "Namespace", "namespaces", false);
 
     public static final Kind DEPLOYMENT = of("apps/v1", "Deployment");

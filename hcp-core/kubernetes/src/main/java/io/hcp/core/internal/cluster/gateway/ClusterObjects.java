@@ -117,6 +117,13 @@ public interface ClusterObjects {
     ClusterObject replaceStatus(Lease lease, ClusterObject object);
 
     /**
+     * Updates the status of a pod, like {@link #replaceStatus} but without the tenant's lease. A failover cannot wait
+     * for that lease, whose holder may have run on the lost node.
+     */
+    @CanIgnoreReturnValue
+    ClusterObject replacePodStatus(ClusterObject pod);
+
+    /**
      * Deletes an object, and its dependents in the background. Does nothing if the object is gone, or if its name now
      * belongs to another uid.
      *

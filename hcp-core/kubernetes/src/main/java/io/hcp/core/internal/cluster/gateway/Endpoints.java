@@ -4,6 +4,7 @@ import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.usage.StoredSize;
 import io.hcp.pki.TenantPki;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 
 /**
@@ -58,5 +59,23 @@ public interface Endpoints {
      */
     default StoredSize stored(URI server, TenantPki authorities) {
         return new StoredSize();
+    }
+
+    /** How a pod reacted to a connection attempt. */
+    enum Handshake {
+        COMPLETED,
+        /** The pod's machine is alive, but nothing serves TLS at the port. */
+        REFUSED,
+        /** The machine is down, frozen or out of reach, or the API server hangs. */
+        SILENT
+    }
+
+    /**
+     * Starts a TLS session with the API server at a pod's IP address, and sends no data.
+     *
+     * @param limit the timeout for connecting, and for each read
+     */
+    default Handshake handshake(String podAddress, Duration limit) {
+        return Handshake.SILENT;
     }
 }

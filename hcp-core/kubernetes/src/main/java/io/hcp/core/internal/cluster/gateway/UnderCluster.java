@@ -29,6 +29,9 @@ public interface UnderCluster extends AutoCloseable {
 
     Nodes nodes();
 
+    /** Returns a key that is the same for all namespaces that this process reaches through one client. */
+    Object client();
+
     /** Returns the connectors for shared datastores. */
     Connectors connectors();
 
@@ -51,7 +54,7 @@ public interface UnderCluster extends AutoCloseable {
      */
     Following follow(Watcher watcher);
 
-    /** Watches all objects of these kinds, like {@link #follow(Watcher)}. */
+    /** Watches all objects of these kinds, like {@link #follow(Watcher)}. Of pods, it watches only those of tenants. */
     Following follow(Set<Kind> kinds, Watcher watcher);
 
     /** A running watch. Close it to stop. */

@@ -42,6 +42,7 @@ import java.util.TreeSet;
  * @param admitted for each desired object that was checked with a dry run, the paths of the fields that differ from the
  *     live object. Other objects are compared directly
  * @param served whether the tenant has ever served clients, according to an annotation on the cluster CA's Secret
+ * @param repairs the pods to replace or move after a node was lost or has returned
  */
 public record ObservedClusterTenant(
         Optional<TenantRecord> record,
@@ -62,7 +63,8 @@ public record ObservedClusterTenant(
         Optional<StoreState> store,
         boolean sharesKey,
         Map<ClusterObject, List<String>> admitted,
-        Served served)
+        Served served,
+        NodeRepairs repairs)
         implements ObservedTenant {
 
     public ObservedClusterTenant {
@@ -99,7 +101,8 @@ public record ObservedClusterTenant(
                 store,
                 sharesKey,
                 paths,
-                served);
+                served,
+                repairs);
     }
 
     /**
@@ -225,6 +228,7 @@ public record ObservedClusterTenant(
         if (!content.equals(TenantContent.WELL)) {
             digest.add("inside", content.facts());
         }
+        repairs.strandedMember().ifPresent(member -> digest.add("stranded", List.of(member)));
         digest.add("live", List.copyOf(new TreeSet<>(live.keySet())));
         for (ClusterObject object : desired.map(DesiredObjects::all).orElse(List.of())) {
             digest.add("drawn " + object.id(), List.of(String.valueOf(object.tree())));

@@ -3,7 +3,6 @@ package io.hcp.core.internal.cluster.probe;
 import io.hcp.api.Condition;
 import io.hcp.api.model.Quantity;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.gateway.Endpoints;
 import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
@@ -54,21 +53,19 @@ public record QuotaSteps(
         Optional<TenantPki> authorities = certificates.cachedAuthorities();
         if (served.isPresent() && authorities.isPresent()) {
             URI server = new ClientEndpoint(served.get().spec()).url();
-            record(desired, server, authorities.get(), endpoints.read(server, authorities.get(), paths()));
+            List<HttpAnswer> answers = endpoints.read(server, authorities.get(), paths());
+            record(desired, endpoints.stored(server, authorities.get()), answers);
         }
         return latest.get();
     }
     /**
-     * Reads the tenant's storage usage and caches the result. The objects that enforce the quota are checked even if
+     * Caches the tenant's storage usage. The objects that enforce the quota are checked even if
      * the spec has no quota, so that they are deleted after the user removes the quota.
      *
      * @param answers the responses for {@link #paths}
      */
-    void record(TenantControlPlane desired, URI server, TenantPki authorities, List<HttpAnswer> answers) {
+    void record(TenantControlPlane desired, StoredSize size, List<HttpAnswer> answers) {
         Optional<Quantity> quota = desired.dataStore().quota();
-        StoredSize size = quota.isPresent() || PodTopology.members(desired) > 0
-                ? endpoints.stored(server, authorities)
-                : new StoredSize();
         size.databaseBytes().ifPresent(bytes -> databaseBytes.set(Optional.of(bytes)));
         List<TenantObject> enforcing = StorageQuota.enforced(quota.orElse(Quantity.parse("0")));
         OptionalLong bytes = quota.isEmpty() ? OptionalLong.of(0) : size.bytes();

@@ -22,6 +22,7 @@ import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.usage.StoredSize;
 import io.hcp.pki.Authority;
 import io.hcp.pki.TenantPki;
 import java.net.URI;
@@ -43,8 +44,10 @@ public record TenantProbe(
         TenantWorkloads workloads,
         CertificateStore certificates,
         QuotaSteps quota,
-        CachedValue<ProbeResult> results) {
+        CachedValue<ProbeResult> results,
+        ProbeFindings findings) {
     private static final int OK = 200;
+    private static final int SERVER_ERROR = 500;
     private static final Logger LOG = LoggerFactory.getLogger(TenantProbe.class);
 
     public ProbeResult latest() {
@@ -84,8 +87,14 @@ public record TenantProbe(
                         ObjectRenderer.addons(record).workloads())
                 .flatMap(List::stream)
                 .toList();
+        // The check of the KMS comes last and alone, because it hangs for as long as the probe waits if the KMS is
+        // down.
+        boolean hasKms = hasKms(tenant);
         List<String> paths = Stream.of(
-                        Stream.of("/readyz"), objects.stream().map(TenantObject::path), QuotaSteps.paths().stream())
+                        Stream.of(hasKms ? "/readyz?exclude=kms-providers" : "/readyz"),
+                        objects.stream().map(TenantObject::path),
+                        QuotaSteps.paths().stream(),
+                        Stream.of("/readyz/kms-providers").filter(any -> hasKms))
                 .flatMap(part -> part)
                 .toList();
         URI address = new ClientEndpoint(tenant).url();
@@ -108,8 +117,25 @@ public record TenantProbe(
                         .mapToObj(i -> objects.get(i - 1))
                         .toList());
         results.set(Optional.of(result));
-        quota.record(tenant, server, authorities, answers.subList(end, answers.size()));
+        recordRest(tenant, server, authorities, answers.subList(end, answers.size()));
         return result;
+    }
+
+    /** Records the responses about the quota and the KMS, and reads the metrics. */
+    private void recordRest(TenantControlPlane tenant, URI server, TenantPki authorities, List<HttpAnswer> answers) {
+        int ofQuota = QuotaSteps.paths().size();
+        if (answers.size() >= ofQuota) {
+            boolean kmsFails = hasKms(tenant)
+                    && (answers.size() == ofQuota || answers.get(ofQuota).code() >= SERVER_ERROR);
+            findings.kmsFails().set(Optional.of(kmsFails));
+        }
+        StoredSize metrics = cluster.endpoints().stored(server, authorities);
+        metrics.counters().ifPresent(counters -> findings.record(tenant, counters));
+        quota.record(tenant, metrics, answers.subList(0, Math.min(answers.size(), ofQuota)));
+    }
+
+    private static boolean hasKms(TenantControlPlane tenant) {
+        return tenant.controlPlane().kmsPlugin().isPresent();
     }
 
     /**
@@ -146,6 +172,7 @@ public record TenantProbe(
     public boolean needsReconcile() {
         return !latest().changed().isEmpty()
                 || unpublishedReach().isPresent()
+                || !findings.unpublished().isEmpty()
                 || resource.status()
                         .filter(status -> status.isNotAnswering() != latest().isSilent())
                         .isPresent();

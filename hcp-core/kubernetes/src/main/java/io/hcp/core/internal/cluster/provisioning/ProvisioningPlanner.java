@@ -40,6 +40,9 @@ public record ProvisioningPlanner(
             planExpiredCa(plan, requested);
         } else {
             planTenant(plan, requested);
+            if (kind == PlanKind.RECONCILE) {
+                readiness.spread().plan(plan);
+            }
         }
         List<Obstacle> blockers = new ArrayList<>(new ProvisioningBlockers(plan).toApply());
         if (requested.position() == RequestedChanges.Position.ALONE) {

@@ -7,6 +7,7 @@ import io.hcp.core.internal.cluster.certificates.ServedCertificates;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.EtcdStart;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
+import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
@@ -28,7 +29,8 @@ public record ReadinessSteps(
         ServedCertificates certificates,
         MemberReadiness members,
         SecretExposure exposure,
-        KmsCoverage kms) {
+        KmsCoverage kms,
+        ReplicaSpread spread) {
     private static final Duration READY_LIMIT = Duration.ofMinutes(4);
 
     /** How long to wait for a terminating replica to disappear. This is longer than a normal shutdown takes. */
@@ -99,6 +101,7 @@ public record ReadinessSteps(
             members.recheck(context.lease());
             exposure.recheck(context.lease());
             kms.update(context.lease());
+            spread.publish(context.lease());
             return "every replica is ready, and pods can be created";
         });
     }

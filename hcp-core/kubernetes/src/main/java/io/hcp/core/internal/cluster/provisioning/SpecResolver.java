@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.endpoint.ChosenNames;
 import io.hcp.core.internal.cluster.endpoint.EgressChoice;
@@ -41,7 +42,15 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
         Optional<TenantRecord> snapshot =
                 restoration.map(restore -> restore.head().tenant());
         Optional<TenantRecord> known = stored.before(submitted);
-        TenantControlPlane resolved = complete(submitted, stored, known);
+        TenantControlPlane completed = complete(submitted, stored, known);
+        // A tenant that is created from a snapshot is no new tenant, so it does not get the default profile.
+        TenantControlPlane resolved = snapshot.filter(any -> known.isEmpty())
+                .map(before ->
+                        withProfile(submitted, before.spec().controlPlane().performanceProfile()))
+                .map(chosen -> completed.withControlPlane(
+                        plane -> plane.performanceProfile(chosen.controlPlane().performanceProfile())))
+                .orElseGet(() -> withProfile(
+                        completed, stored.resource().flatMap(tenant -> LastSpec.performanceProfile(tenant.object()))));
         SpecValidator.check(
                 resolved,
                 ClusterRules.ALL,
@@ -75,6 +84,11 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
      */
     public TenantControlPlane forSnapshot(TenantControlPlane spec) {
         return EgressChoice.forSnapshot(userIds.forSnapshot(spec));
+    }
+
+    private static TenantControlPlane withProfile(TenantControlPlane spec, Optional<PerformanceProfile> ifUnset) {
+        return spec.withControlPlane(plane -> plane.performanceProfile(
+                spec.controlPlane().performanceProfile().or(() -> ifUnset)));
     }
 
     /** A stored spec lacks its defaults if the annotation with the assigned fields was lost. They are no change. */

@@ -1,7 +1,11 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
@@ -17,12 +21,14 @@ import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.plan.Changes;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /**
  * The plan steps that store the spec and the render revision (the version of the rendering rules) in the tenant's
@@ -34,6 +40,10 @@ public record SpecSteps(
         ObjectCache cache,
         AdmittedDrift drift,
         ClusterDataStores stores) {
+
+    private static final Pattern NEWER_FIELDS =
+            Pattern.compile("\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy)\\b");
+
     void plan(ClusterPlanBuilder plan) {
         plan.add(record(), reasonToRecord(plan));
         plan.add(adoptRevision(), reasonToAdoptRevision(plan));
@@ -80,10 +90,28 @@ public record SpecSteps(
             } else {
                 resource.edit(lease, object -> updated(context, object));
             }
+            requireStored(context.plannedSpec());
             stores.tenants().enter(lease, context.plannedSpec());
             removeRetentionNote(lease);
             return "in " + cluster.name();
         });
+    }
+
+    /** Throws if an older CRD has dropped a field. The default profile may be dropped: the tenant then has none. */
+    private void requireStored(TenantControlPlane planned) {
+        Changes.between(resource.known().map(TenantResource::spec), planned).stream()
+                .filter(change -> change.before().isEmpty()
+                        && NEWER_FIELDS.matcher(change.path()).find())
+                .filter(change -> !change.path().endsWith("performanceProfile")
+                        || PodTopology.performance(planned.controlPlane()) != PerformanceProfile.STANDARD)
+                .findFirst()
+                .ifPresent(change -> {
+                    throw new HcpException(
+                            ErrorKind.BLOCKED,
+                            "the custom resource of tenant \"%s\" cannot store %s"
+                                    .formatted(planned.name(), change.path()),
+                            "call install() with this version of the library to update the CRDs");
+                });
     }
 
     private static TenantRecord firstRecord(TenantControlPlane spec, Optional<TenantRecord> retained) {

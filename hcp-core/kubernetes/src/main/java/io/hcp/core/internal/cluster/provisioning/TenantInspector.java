@@ -66,6 +66,7 @@ public record TenantInspector(
                         .orElseGet(manifests.latestReason()::get)
                         .isEmpty();
         return answered
+                && !probe.findings().kmsFails().get().orElse(false)
                 && hasSpace
                 && applied
                 && quota.latest().get().filter(StoredAmount::isNearlyFull).isEmpty();

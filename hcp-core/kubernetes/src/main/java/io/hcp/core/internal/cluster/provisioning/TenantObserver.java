@@ -6,11 +6,14 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.progress.StepState;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
+import io.hcp.core.internal.cluster.etcd.StrandedMembers;
+import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.pki.KeyRollout;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.plan.NodeRepairs;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.plan.TenantContent;
@@ -50,7 +53,9 @@ public record TenantObserver(
         TenantRenderer renderer,
         AdmittedDrift drift,
         ClusterDataStores stores,
-        ClusterJournal journal) {
+        ClusterJournal journal,
+        StrandedMembers stranded,
+        ReplicaSpread spread) {
     /** The state of the Secrets that pods mount. */
     private record Files(Optional<String> damage, List<String> outdated, List<String> drifted) {
         static final Files UP_TO_DATE = new Files(Optional.empty(), List.of(), List.of());
@@ -85,7 +90,8 @@ public record TenantObserver(
                 store,
                 sharesKey(stored, desired),
                 Map.of(),
-                stored.served());
+                stored.served(),
+                usable ? new NodeRepairs(stranded.find(stored), spread.find(stored, desired)) : NodeRepairs.NONE);
     }
     /**
      * Extends the probe's result with objects in the tenant that the stored state shows to be outdated, such as

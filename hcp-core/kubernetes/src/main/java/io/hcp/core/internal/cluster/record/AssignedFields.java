@@ -31,9 +31,10 @@ public final class AssignedFields {
 
     private static final String SPEC = "spec";
 
-    /** Fields whose values depend on the under cluster, and so do not come from {@link ClusterDefaults}. */
+    /** Fields whose values depend on the under cluster or on an earlier spec, and so do not come from {@link ClusterDefaults}. */
     private static final Set<String> CHOSEN_FOR_CLUSTER = Set.of(
             "tenantId",
+            "controlPlane.performanceProfile",
             "controlPlane.pods.userIds",
             "networkProfile.address",
             "networkProfile.hostname",

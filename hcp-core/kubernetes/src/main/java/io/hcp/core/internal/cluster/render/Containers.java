@@ -37,8 +37,12 @@ record Containers(ControlPlaneProfile profile, int revision) {
     private static final Duration DEFAULT_STARTUP = Duration.ofMinutes(5);
     private static final String POD_VARIABLE = "POD_NAME";
 
-    /** Returns the common parts of a component's container. The caller adds mounts and ports. */
-    ContainerBuilder container(ComponentBlueprint component, ResourceProfile resources) {
+    /**
+     * Returns the common parts of a component's container. The caller adds mounts and ports.
+     *
+     * @param variables the environment variables from the spec
+     */
+    ContainerBuilder container(ComponentBlueprint component, ResourceProfile resources, Map<String, String> variables) {
         Component program = component.component();
         ContainerBuilder container = new ContainerBuilder()
                 .withName(program.binaryName())
@@ -50,18 +54,23 @@ record Containers(ControlPlaneProfile profile, int revision) {
                 .withCommand(command(program))
                 .withArgs(
                         component.arguments().stream().map(Containers::escaped).toList())
-                .withEnv(environment(component, resources))
+                .withEnv(environment(component, resources, variables))
                 .withResources(requirements(resources))
                 .withSecurityContext(security(program))
                 // The components log their fatal errors, and write no termination message file.
                 .withTerminationMessagePolicy("FallbackToLogsOnError");
-        Probes.of(program, revision)
+        Probes.of(program, profile, revision)
                 .add(container, component, profile.startupTimeout().orElse(DEFAULT_STARTUP));
         return container;
     }
 
-    private List<EnvVar> environment(ComponentBlueprint component, ResourceProfile resources) {
-        List<EnvVar> environment = new ArrayList<>(GoRuntime.environment(component.component(), resources, revision));
+    private List<EnvVar> environment(
+            ComponentBlueprint component, ResourceProfile resources, Map<String, String> variables) {
+        Map<String, String> values =
+                GoRuntime.environment(component.component(), resources, PodTopology.performance(profile), revision);
+        new TreeMap<>(variables).forEach((name, value) -> values.put(name, value.replace("$", "$$")));
+        List<EnvVar> environment = new ArrayList<>();
+        values.forEach((name, value) -> environment.add(new EnvVar(name, value, null)));
         if (component.arguments().stream().anyMatch(argument -> argument.contains(PodTopology.POD))) {
             environment.add(new EnvVarBuilder()
                     .withName(POD_VARIABLE)

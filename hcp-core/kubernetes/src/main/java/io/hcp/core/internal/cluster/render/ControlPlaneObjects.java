@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -220,8 +221,9 @@ public record ControlPlaneObjects(
     private Container container(ComponentBlueprint component) {
         Component program = component.component();
         Containers containers = new Containers(profile, blueprint.revision());
-        ContainerBuilder container =
-                containers.container(component, resources(program)).withVolumeMounts(Containers.files(program));
+        ContainerBuilder container = containers
+                .container(component, resources(program), variables(program))
+                .withVolumeMounts(Containers.files(program));
         if (hasSocketVolume() && (SIDECARS.contains(program) || program == Component.KUBE_APISERVER)) {
             container.addToVolumeMounts(Volumes.socketsMount());
         }
@@ -250,6 +252,17 @@ public record ControlPlaneObjects(
             case KUBE_CONTROLLER_MANAGER -> profile.controllerManager().volumeMounts();
             case KUBE_SCHEDULER -> profile.scheduler().volumeMounts();
             case ETCD, KINE, KONNECTIVITY_SERVER -> List.of();
+        };
+    }
+
+    private Map<String, String> variables(Component program) {
+        return switch (program) {
+            case KINE -> profile.kine().env();
+            case KONNECTIVITY_SERVER -> profile.konnectivityServer().env();
+            case KUBE_APISERVER -> profile.apiServer().env();
+            case KUBE_CONTROLLER_MANAGER -> profile.controllerManager().env();
+            case KUBE_SCHEDULER -> profile.scheduler().env();
+            case ETCD -> Map.of();
         };
     }
 

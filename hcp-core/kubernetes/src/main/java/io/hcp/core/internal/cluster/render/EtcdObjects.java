@@ -204,7 +204,7 @@ public record EtcdObjects(ObjectMetadata metadata, TenantControlPlane tenant, Co
                 .build();
         Containers containers = new Containers(tenant.controlPlane(), revision);
         ContainerBuilder container = containers
-                .container(etcd, profile().resources())
+                .container(etcd, profile().resources(), profile().env())
                 .withVolumeMounts(Containers.files(Component.ETCD), data);
         if (hasFounders()) {
             container

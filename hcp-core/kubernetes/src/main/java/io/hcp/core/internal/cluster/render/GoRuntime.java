@@ -1,19 +1,20 @@
 package io.hcp.core.internal.cluster.render;
 
-import io.fabric8.kubernetes.api.model.EnvVar;
-import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.Cpu;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.ResourceProfile;
 import io.hcp.core.internal.blueprint.PodTopology;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Tunes the Go runtime through environment variables. By default it uses all cores of the node, and lets the heap
- * double between collections. Both are wasteful when hundreds of mostly idle control planes share a node: an idle
- * process spends most of its time waking threads that look for work on other cores.
+ * double between collections. Profile {@code Standard} keeps that. {@code Compact} is for hundreds of mostly idle control
+ * planes on a node, where a process spends most of its time waking threads that look for work on other cores.
+ * {@code Large} collects garbage less often.
  *
  * @see <a href="https://pkg.go.dev/runtime#hdr-Environment_Variables">Package runtime: environment variables</a>
  * @see <a href="https://go.dev/doc/gc-guide">A guide to the Go garbage collector</a>
@@ -26,7 +27,7 @@ final class GoRuntime {
     private static final int HEAP_PERCENT = 90;
 
     /**
-     * The GOGC value of all components except etcd. Such frequent garbage collection costs a busy API server CPU time,
+     * The GOGC value of all components except etcd in profile {@code Compact}. Such frequent garbage collection costs a busy API server CPU time,
      * but saves more than a quarter of its memory. Memory is what limits the number of tenants on a node.
      */
     private static final int GROWTH_PERCENT = 20;
@@ -36,6 +37,9 @@ final class GoRuntime {
      * and its heap is small.
      */
     private static final int ETCD_GROWTH_PERCENT = 50;
+
+    /** The GOGC value of the API server and etcd in profile {@code Large}. GOMEMLIMIT still bounds their heaps. */
+    private static final int LARGE_GROWTH_PERCENT = 400;
 
     /** The GOGC value in older versions of the pod templates. Those versions do not set GOGC for etcd. */
     private static final int OLDER_GROWTH_PERCENT = 30;
@@ -47,20 +51,36 @@ final class GoRuntime {
 
     private GoRuntime() {}
 
-    static List<EnvVar> environment(Component component, ResourceProfile resources, int revision) {
-        List<EnvVar> environment = new ArrayList<>();
-        if (PodTopology.isLighter(component, revision)) {
-            environment.add(variable("GOGC", component == Component.ETCD ? ETCD_GROWTH_PERCENT : GROWTH_PERCENT));
-        } else if (component != Component.ETCD) {
-            environment.add(variable("GOGC", OLDER_GROWTH_PERCENT));
+    /** Returns the variables in the order in which pod templates list them. */
+    static Map<String, String> environment(
+            Component component, ResourceProfile resources, PerformanceProfile profile, int revision) {
+        Map<String, String> environment = new LinkedHashMap<>();
+        growthPercent(component, profile, revision).ifPresent(percent -> environment.put("GOGC", "" + percent));
+        if (profile == PerformanceProfile.COMPACT || resources.limits().cpu().isPresent()) {
+            environment.put("GOMAXPROCS", "" + threads(component, resources));
         }
-        environment.add(variable("GOMAXPROCS", threads(component, resources)));
         resources
                 .limits()
                 .memory()
-                .map(limit -> variable("GOMEMLIMIT", limit.bytes() / 100 * HEAP_PERCENT))
-                .ifPresent(environment::add);
+                .ifPresent(limit -> environment.put("GOMEMLIMIT", "" + limit.bytes() / 100 * HEAP_PERCENT));
         return environment;
+    }
+
+    private static OptionalInt growthPercent(Component component, PerformanceProfile profile, int revision) {
+        boolean etcd = component == Component.ETCD;
+        return switch (profile) {
+            case STANDARD -> OptionalInt.empty();
+            case LARGE ->
+                etcd || component == Component.KUBE_APISERVER
+                        ? OptionalInt.of(LARGE_GROWTH_PERCENT)
+                        : OptionalInt.empty();
+            case COMPACT -> {
+                if (PodTopology.isLighter(component, revision)) {
+                    yield OptionalInt.of(etcd ? ETCD_GROWTH_PERCENT : GROWTH_PERCENT);
+                }
+                yield etcd ? OptionalInt.empty() : OptionalInt.of(OLDER_GROWTH_PERCENT);
+            }
+        };
     }
 
     /**
@@ -76,12 +96,5 @@ final class GoRuntime {
 
     private static long cores(long millis) {
         return (millis + MILLIS_PER_CORE - 1) / MILLIS_PER_CORE;
-    }
-
-    private static EnvVar variable(String name, long value) {
-        return new EnvVarBuilder()
-                .withName(name)
-                .withValue(String.valueOf(value))
-                .build();
     }
 }

@@ -7,6 +7,9 @@ import io.fabric8.kubernetes.api.model.LifecycleBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.hcp.api.model.Component;
+import io.hcp.api.model.ControlPlaneProfile;
+import io.hcp.api.model.PerformanceProfile;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.ComponentBlueprint;
 import io.hcp.core.internal.blueprint.HealthCheck;
 import io.hcp.core.internal.blueprint.PodTopology;
@@ -18,8 +21,8 @@ import java.time.Duration;
  * <p>The startup probe runs every second until the spec's startup timeout. The kubelet checks readiness as soon as
  * startup succeeds, so a pod is ready within a second of its API server.
  *
- * <p>The other probes run less often, because each costs a TLS handshake. The readiness probe runs every 10 s, which
- * takes a hanging API server out of the Service within 22 s. The liveness probe runs every 25 s and tolerates several
+ * <p>The other probes run less often, because each costs a TLS handshake. The readiness probe takes a hanging API server
+ * out of the Service after about 10 s, or within 22 s in profile {@code Compact}. The liveness probe tolerates several
  * failures, because a restart helps only against a deadlock. A container that has not responded for
  * {@link #HUNG_SECONDS} has no requests to finish, so it gets a short grace period. A hanging replica is therefore
  * replaced within two minutes.
@@ -32,10 +35,12 @@ import java.time.Duration;
  * API server. A leader that cannot renew its Lease exits by itself, and a standby keeps running.
  *
  * @param readinessPeriod in seconds
+ * @param readinessTimeout in seconds
  * @param livenessPeriod in seconds
  * @param readinessQuery the query string that excludes checks from the API server's readiness
+ * @param revision the version of the rendering rules
  */
-record Probes(int readinessPeriod, int livenessPeriod, String readinessQuery) {
+record Probes(int readinessPeriod, int readinessTimeout, int livenessPeriod, String readinessQuery, int revision) {
     /** The preStop delay, which lets kube-proxy remove the endpoint before the API server gets SIGTERM. */
     static final Duration LEAVING = Duration.ofSeconds(5);
 
@@ -51,7 +56,6 @@ record Probes(int readinessPeriod, int livenessPeriod, String readinessQuery) {
     static final long ETCD_ENDING_SECONDS = 30;
 
     private static final int STARTUP_PERIOD = 1;
-    private static final int READINESS_WAIT = 2;
     private static final int READINESS_FAILURES = 2;
     private static final int HUNG_SECONDS = 60;
     private static final int SECONDS_PER_GIBIBYTE = 30;
@@ -73,13 +77,26 @@ record Probes(int readinessPeriod, int livenessPeriod, String readinessQuery) {
      */
     private static final String NOT_ETCD = "?exclude=etcd";
 
-    static Probes of(Component component, int revision) {
+    /**
+     * All replicas call the same KMS, so this check would take all of them out of the Service at once. Without
+     * the KMS they can still read, and write all resources that are not encrypted.
+     */
+    private static final String NOT_KMS = "&exclude=kms-providers";
+
+    static Probes of(Component component, ControlPlaneProfile profile, int revision) {
+        boolean apiServer = component == Component.KUBE_APISERVER;
+        boolean withoutKms = profile.kmsPlugin().isPresent() && revision >= Blueprint.OUTLASTS_OUTAGES;
+        String query = apiServer ? NOT_ETCD + (withoutKms ? NOT_KMS : "") : "";
+        if (PodTopology.performance(profile) != PerformanceProfile.COMPACT) {
+            // The longer timeout keeps a replica in the Service that is only busy.
+            return new Probes(2, 4, 25, query, revision);
+        }
         if (!PodTopology.isLighter(component, revision)) {
-            return new Probes(2, 10, "");
+            return new Probes(2, 2, 10, "", revision);
         }
         // The API server's readiness is probed less often than etcd's. An etcd member may be evicted only while the
         // other members are ready, so their readiness must be current.
-        return component == Component.KUBE_APISERVER ? new Probes(10, 25, NOT_ETCD) : new Probes(5, 25, "");
+        return new Probes(apiServer ? 10 : 5, 2, 25, query, revision);
     }
 
     void add(ContainerBuilder container, ComponentBlueprint rendered, Duration startup) {
@@ -100,7 +117,14 @@ record Probes(int readinessPeriod, int livenessPeriod, String readinessQuery) {
                         .withStartupProbe(startup(scheme, health, "/livez", startup))
                         .withReadinessProbe(readiness(scheme, health))
                         .withLivenessProbe(liveness(scheme, health, "/livez", livenessGraceSeconds(rendered)));
-            case KINE, KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KONNECTIVITY_SERVER ->
+            case KINE ->
+                container
+                        .withStartupProbe(startup(scheme, health, health.started(), startup))
+                        .withLivenessProbe(
+                                revision >= Blueprint.OUTLASTS_OUTAGES
+                                        ? KineLiveness.probe(health)
+                                        : liveness(scheme, health, health.started()));
+            case KUBE_CONTROLLER_MANAGER, KUBE_SCHEDULER, KONNECTIVITY_SERVER ->
                 container
                         .withStartupProbe(startup(scheme, health, health.started(), startup))
                         .withLivenessProbe(liveness(scheme, health, health.started()));
@@ -122,7 +146,7 @@ record Probes(int readinessPeriod, int livenessPeriod, String readinessQuery) {
     private Probe readiness(Scheme scheme, HealthCheck health) {
         return probe(scheme, health, health.ready() + readinessQuery, readinessPeriod)
                 .withFailureThreshold(READINESS_FAILURES)
-                .withTimeoutSeconds(READINESS_WAIT)
+                .withTimeoutSeconds(readinessTimeout)
                 .build();
     }
 

@@ -37,6 +37,10 @@ public record ServiceObjects(ObjectMetadata metadata) {
                 metadata.names().controlPlane(),
                 network.withPort(network.nodePort().or(network::port)),
                 port(HTTPS, PodTopology.PORTS.apiServer()));
+        network.externalTrafficPolicy()
+                .ifPresent(policy -> service.editSpec()
+                        .withExternalTrafficPolicy(policy.toString())
+                        .endSpec());
         if (!TunnelServer.sharesService(tenant)) {
             return service.build();
         }

@@ -122,6 +122,16 @@ public record ImageTrial(
         }
     }
 
+    /** Returns why a node cannot run a replica, such as a lack of capacity; empty if a pod of that size has started there. */
+    public Optional<Finding> problemOn(StepContext context, String node) {
+        PodTemplateSpec template = replicaTemplate(context.objects());
+        Optional<Finding> problem =
+                new Trial(context, false).attempt(template, images(template), Optional.of(node), Size.OF_TEMPLATE);
+        clean(context.lease());
+        journal.waitingFor(Optional.empty());
+        return problem;
+    }
+
     /** Deletes the Deployment of the trial pod if it exists, even if an earlier, interrupted operation created it. */
     public void clean(Lease lease) {
         cache.get(Kind.DEPLOYMENT, ImageTrialObject.name(workloads.names()))

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.state;
 import io.hcp.api.Condition;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.KubernetesProfile;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.api.progress.OperationState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -54,6 +55,15 @@ public final class LastSpec {
                 .flatMap(spec -> object.with(spec, "spec").text("spec", "networkProfile", "address"))
                 .map(IpAddress::parse)
                 .filter(address -> !NodeProxy.isOfNodes(address));
+    }
+
+    /** Returns the performance profile of the last reconciled spec. The tenant keeps it if the user removes the field. */
+    public static Optional<PerformanceProfile> performanceProfile(ClusterObject object) {
+        return of(object)
+                .flatMap(spec -> object.with(spec, "spec").text("spec", "controlPlane", "performanceProfile"))
+                .flatMap(name -> Stream.of(PerformanceProfile.values())
+                        .filter(profile -> profile.toString().equals(name))
+                        .findFirst());
     }
 
     /**

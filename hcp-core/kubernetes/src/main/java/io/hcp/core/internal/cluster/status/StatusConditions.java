@@ -65,6 +65,8 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
                 Condition.DATASTORE_HAS_SPACE,
                 Condition.DATASTORE_MEMBERS_READY,
                 Condition.API_REACHABLE,
+                Condition.KMS_AVAILABLE,
+                Condition.RIGHT_SIZED,
                 Condition.KEYS_ROTATED,
                 Condition.STORED_OBJECTS_ENCRYPTED,
                 Condition.SECRETS_ISOLATED));
@@ -77,6 +79,10 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
                     .or(() -> stored(type).map(known -> isPending(type, operation, stalled) ? known : again(known)))
                     .ifPresent(all::add);
         }
+        RedundancyCondition.ofSpec(object)
+                .or(() -> RedundancyCondition.storedOfPods(object))
+                .map(this::condition)
+                .ifPresent(all::add);
         MetricsServerCondition.of(object).map(this::condition).ifPresent(all::add);
         validity(object)
                 .filter(known -> !stalled) // The Stalled condition already reports the problem.

@@ -31,6 +31,7 @@ final class StatusEvents {
             Condition.DATASTORE_HAS_SPACE,
             Condition.DATASTORE_MEMBERS_READY,
             Condition.API_REACHABLE,
+            Condition.KMS_AVAILABLE,
             Condition.MANIFESTS_APPLIED,
             Condition.STORED_OBJECTS_ENCRYPTED,
             Condition.SECRETS_ISOLATED);

@@ -12,6 +12,11 @@ public record ClaimView(ClusterObject object) {
      */
     public static final String CREATED_EMPTY = "hcp.io/created-empty";
 
+    /** Returns the name of the bound PersistentVolume. */
+    public Optional<String> volume() {
+        return object.text("spec", "volumeName");
+    }
+
     public boolean wasCreatedEmpty() {
         return object.label(CREATED_EMPTY).isPresent();
     }

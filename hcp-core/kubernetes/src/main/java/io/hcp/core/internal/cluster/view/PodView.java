@@ -5,6 +5,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,32 @@ public record PodView(ClusterObject object) {
     public Optional<String> node() {
         return object.text("spec", "nodeName");
     }
+    /** Returns {@code status.podIP}. */
+    public Optional<String> address() {
+        return object.text("status", "podIP");
+    }
+
+    /** Returns a copy of the pod whose condition {@code Ready} is false. */
+    public ClusterObject markedUnready(String reason, String message, Instant now) {
+        Map<String, Object> unready = Map.of(
+                "type",
+                "Ready",
+                "status",
+                "False",
+                "reason",
+                reason,
+                "message",
+                message,
+                "lastTransitionTime",
+                now.truncatedTo(ChronoUnit.SECONDS).toString());
+        return object.with(
+                object.objects("status", "conditions").stream()
+                        .map(condition -> "Ready".equals(condition.get("type")) ? unready : condition)
+                        .toList(),
+                "status",
+                "conditions");
+    }
+
     /** Returns the scheduler's message if the pod fits on no node. */
     public Optional<String> whyUnschedulable() {
         return object.conditionMessage("PodScheduled", "False");

@@ -104,8 +104,11 @@ final class ClusterTenants {
                 .putAnnotation("example.com/owner", "jane");
     }
 
+    /** Resolves the defaults, but adds no performance profile, because the golden files show tenants without one. */
     static TenantControlPlane checked(TenantControlPlane desired) {
-        TenantControlPlane tenant = ClusterDefaults.resolve(desired, Optional.empty());
+        TenantControlPlane tenant = ClusterDefaults.resolve(desired, Optional.empty())
+                .withControlPlane(
+                        plane -> plane.performanceProfile(desired.controlPlane().performanceProfile()));
         SpecValidator.check(tenant, ClusterRules.ALL);
         return tenant;
     }

@@ -104,6 +104,16 @@ class ClusterJournalTest {
         }
 
         @Override
+        public Object client() {
+            return this;
+        }
+
+        @Override
+        public ClusterObject replacePodStatus(ClusterObject pod) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public List<ClusterObject> events(Kind kind, String name) {
             throw new UnsupportedOperationException();
         }

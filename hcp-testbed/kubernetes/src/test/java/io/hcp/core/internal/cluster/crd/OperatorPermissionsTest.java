@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +47,7 @@ class OperatorPermissionsTest extends RequestedPods {
         restoreAndDelete();
         createAgainstAQuota();
         createAndDeleteADatabase();
+        loseANode();
 
         FakeUnderCluster operator = instances.element().cluster;
         SortedSet<String> used = new TreeSet<>(Rights.NOT_SIMULATED);
@@ -107,6 +109,15 @@ class OperatorPermissionsTest extends RequestedPods {
         apply(description("globe"));
         world.pods().refuse(pod -> false, "");
         rest(Duration.ofMinutes(1));
+    }
+
+    private void loseANode() {
+        Stream.of("a", "b", "c", "d").forEach(world.machines()::start);
+        apply(description("redundant").with(true, "spec", "highAvailability"));
+        world.machines().lose("b");
+        pass(Duration.ofSeconds(10));
+        world.destroy("Node b");
+        rest(Duration.ofMinutes(2));
     }
 
     private void createAndDeleteADatabase() {

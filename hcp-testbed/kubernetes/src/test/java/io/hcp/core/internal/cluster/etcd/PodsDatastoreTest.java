@@ -311,7 +311,8 @@ class PodsDatastoreTest {
                 .containsExactly(
                         "Ready False DatastoreExchanged",
                         "Reconciled False DatastoreExchanged",
-                        "Reconciling True DatastoreExchanged");
+                        "Reconciling True DatastoreExchanged",
+                        "HighlyAvailable False SingleEtcdMember");
         assertThat(conditions()).containsExactly("Ready True Serving", "Reconciled True AsDescribed");
         assertThat(uids()).hasSize(1).isNotEqualTo(before);
         assertThat(object(world, "Pod acme-etcd-0")).matches(pod -> hasSnapshots(pod, 5_000));

@@ -11,6 +11,7 @@ import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Member;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanStep;
@@ -346,12 +347,13 @@ class PodsMembersTest {
 
     @Test
     void apply_tenantOfRevision5_getsLighterReplicasAndMembersEachWithTheirOwnRoll() {
-        UnderWorld world = created(ONE);
+        TenantControlPlane old = ONE.withControlPlane(c -> c.performanceProfile(PerformanceProfile.COMPACT));
+        UnderWorld world = created(old);
         renderByRevision(world, 5);
         List<String> before = members(world);
-        on(world.open(), hcp -> assertThat(hcp.plan(ONE).isEmpty()).isTrue());
+        on(world.open(), hcp -> assertThat(hcp.plan(old).isEmpty()).isTrue());
 
-        TenantControlPlane flag = ONE.withControlPlane(c -> c.scheduler(s -> s.putExtraArg("v", "4")));
+        TenantControlPlane flag = old.withControlPlane(c -> c.scheduler(s -> s.putExtraArg("v", "4")));
         apply(world, flag);
         assertThat(revision(world)).isEqualTo(6);
         assertThat(members(world)).isEqualTo(before);

@@ -104,6 +104,10 @@ public final class NetworkRules {
                         "write a name like a label key, for example example.com/internal");
             }
         });
+        network.externalTrafficPolicy()
+                .filter(policy -> !applies)
+                .ifPresent(policy ->
+                        problems.add("LoadBalancerOnly", PATH + "externalTrafficPolicy", policy, BALANCED_ONLY));
         List<Cidr> ranges = network.loadBalancerSourceRanges();
         if (!applies && !ranges.isEmpty()) {
             problems.add("LoadBalancerOnly", PATH + "loadBalancerSourceRanges", ranges, BALANCED_ONLY);

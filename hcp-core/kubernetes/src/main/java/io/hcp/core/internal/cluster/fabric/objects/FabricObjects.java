@@ -191,20 +191,24 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public ClusterObject replace(Lease lease, ClusterObject object) {
-        return put(lease, object, "");
+        return put(() -> FabricLeases.check(lease), object, "");
     }
 
     @Override
     public ClusterObject replaceStatus(Lease lease, ClusterObject object) {
-        return put(lease, object, "/status");
+        return put(() -> FabricLeases.check(lease), object, "/status");
     }
 
-    private ClusterObject put(Lease lease, ClusterObject object, String part) {
+    @Override
+    public ClusterObject replacePodStatus(ClusterObject pod) {
+        return put(() -> Permit.NONE, pod, "/status");
+    }
+
+    private ClusterObject put(Supplier<Permit> permit, ClusterObject object, String part) {
         if (object.resourceVersion().isEmpty()) {
             throw neverRead(object);
         }
-        Permit permit = FabricLeases.check(lease);
-        Reply reply = rest.send("PUT", path(object) + part + manager("?"), object.tree(), JSON, permit);
+        Reply reply = rest.send("PUT", path(object) + part + manager("?"), object.tree(), JSON, permit.get());
         return done(reply.code() == 404 ? new Reply(409, reply.body()) : reply, "store", object.kind(), object.name());
     }
 

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.fabric.tenant;
 
 import static io.hcp.core.internal.blueprint.BootstrapRoles.ENGINE;
 
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.fabric.rest.TimedSockets;
 import io.hcp.core.internal.cluster.gateway.Endpoints;
 import io.hcp.core.internal.cluster.gateway.Endpoints.HttpAnswer;
@@ -14,6 +15,8 @@ import io.hcp.pki.TenantPki;
 import io.hcp.pki.TlsContexts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -98,6 +101,18 @@ public record BriefConnections(Clock clock, Duration limit) implements Endpoints
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("cannot read the storage usage from {}: {}", server, e.toString());
             return new StoredSize();
+        }
+    }
+
+    @Override
+    public Handshake handshake(String podAddress, Duration timeout) {
+        try {
+            InetSocketAddress server = new InetSocketAddress(podAddress, PodTopology.PORTS.apiServer());
+            return ServedCertificateProbe.at(server, timeout).isPresent() ? Handshake.COMPLETED : Handshake.REFUSED;
+        } catch (ConnectException e) {
+            return Handshake.REFUSED;
+        } catch (IOException e) {
+            return Handshake.SILENT;
         }
     }
 

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.fabric.tenant;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -31,7 +32,7 @@ final class ServedCertificateProbe implements X509TrustManager {
     static Optional<X509Certificate> at(InetSocketAddress server, Duration limit) throws IOException {
         ServedCertificateProbe probe = new ServedCertificateProbe();
         int millis = (int) limit.toMillis();
-        try (Socket plain = new Socket()) {
+        try (Socket plain = new Socket(Proxy.NO_PROXY)) {
             plain.connect(server, millis);
             plain.setSoTimeout(millis);
             probe.shakeHands(plain);

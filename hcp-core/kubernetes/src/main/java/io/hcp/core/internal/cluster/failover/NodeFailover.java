@@ -1,0 +1,156 @@
+package io.hcp.core.internal.cluster.failover;
+
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.Endpoints;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.time.Time;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Takes the replicas of a lost node out of their Services within seconds. Kubernetes does the same after 50 s.
+ *
+ * <p>A node is probed through one of its replicas, with a TLS handshake. Every process that reconciles tenants does this
+ * for all tenants, because the process that is responsible for a tenant may have run on the lost node. Thread-safe.
+ */
+public final class NodeFailover implements AutoCloseable {
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private final UnderCluster cluster;
+    private final Time time;
+    private final Function<String, Optional<TenantPlacement>> tenants;
+    private final NodeContacts contacts;
+    private final PodLocations pods;
+    private final PlacementChecks checks;
+    private final AtomicBoolean ticking = new AtomicBoolean();
+    private final ReplicaWithdrawal withdrawal;
+
+    /**
+     * The uids of the replicas that were handled, each with the loss for which that happened. If a kubelet marks such a
+     * replica as ready again, its node is alive, and the replica is left alone.
+     */
+    private final Map<String, NodeContacts.Loss> handled = new ConcurrentHashMap<>();
+
+    private volatile Optional<UnderCluster.Following> following = Optional.empty();
+    private volatile boolean closed;
+
+    /**
+     * Whether any pod of this namespace has answered. Until then, a NetworkPolicy may be dropping the probes, so they
+     * are rare and do not count against a node.
+     */
+    private volatile boolean reached;
+
+    private volatile long restUntil;
+
+    /**
+     * Creates an instance for a namespace.
+     *
+     * @param tenants returns the state of a tenant; empty if it is paused, is being deleted, or does not exist
+     * @param reconcile requests a reconcile of a tenant
+     */
+    public NodeFailover(
+            UnderCluster cluster,
+            Time time,
+            Function<String, Optional<TenantPlacement>> tenants,
+            Consumer<String> reconcile) {
+        this.cluster = cluster;
+        this.time = time;
+        this.tenants = tenants;
+        this.restUntil = time.nanoTime();
+        this.contacts = NodeContacts.of(cluster.client());
+        this.withdrawal = new ReplicaWithdrawal(cluster, time);
+        this.checks = new PlacementChecks(cluster::later, this::needsReconcile, reconcile);
+        this.pods = new PodLocations(this::changed);
+    }
+
+    public void start() {
+        following = Optional.of(cluster.follow(Set.of(Kind.POD), pods));
+    }
+
+    /** Handles a change of a tenant's pods or of its custom resource. Does not block. */
+    public void changed(String tenant) {
+        checks.changed(tenant);
+        scheduleTick();
+    }
+
+    private void scheduleTick() {
+        if (!closed && pods.hasServing() && ticking.compareAndSet(false, true)) {
+            cluster.later(TICK, this::tick);
+        }
+    }
+
+    private boolean needsReconcile(String tenant) {
+        return !closed
+                && tenants.apply(tenant)
+                        .filter(state -> state.needsReconcile(pods.of(tenant)))
+                        .isPresent();
+    }
+
+    private void tick() {
+        ticking.set(false);
+        scheduleTick();
+        long now = time.nanoTime();
+        pods.nodes().stream()
+                .filter(node -> (reached || now - restUntil >= 0) && contacts.claim(node, now))
+                .forEach(node -> cluster.later(Duration.ZERO, () -> probe(node)));
+        failOver();
+    }
+
+    /** Asks another replica after each miss, so that one hung API server does not make its node look lost. */
+    private void probe(String node) {
+        try {
+            List<WatchedPod> replicas = pods.servingOn(node);
+            boolean again = !replicas.isEmpty();
+            for (int attempt = 0; again; attempt++) {
+                long begun = time.nanoTime();
+                String address =
+                        replicas.get(attempt % replicas.size()).address().orElseThrow();
+                Endpoints.Handshake result = cluster.endpoints().handshake(address, NodeContacts.TIMEOUT);
+                if (result != Endpoints.Handshake.SILENT) {
+                    reached = true;
+                } else if (!reached) {
+                    restUntil = begun + NodeContacts.PERIOD_OUT_OF_REACH.toNanos();
+                    return;
+                }
+                again = contacts.record(node, result, begun, time.nanoTime());
+            }
+        } finally {
+            contacts.release(node);
+        }
+    }
+
+    private void failOver() {
+        contacts.loss(time.nanoTime()).filter(any -> !cluster.isBusy()).ifPresent(loss -> {
+            handled.values().removeIf(earlier -> !earlier.equals(loss));
+            pods.servingOn(loss.node()).stream()
+                    .filter(pod -> tenants.apply(pod.tenant()).isPresent() && servesElsewhere(pod))
+                    .filter(pod -> handled.putIfAbsent(pod.uid(), loss) == null)
+                    .forEach(pod -> cluster.later(Duration.ZERO, () -> withdraw(pod)));
+        });
+    }
+
+    private boolean servesElsewhere(WatchedPod pod) {
+        return pods.of(pod.tenant()).stream()
+                .anyMatch(other -> other.serves() && !other.node().equals(pod.node()));
+    }
+
+    private void withdraw(WatchedPod pod) {
+        if (!closed && withdrawal.attempt(pod) == ReplicaWithdrawal.Outcome.TRY_AGAIN) {
+            handled.remove(pod.uid());
+        }
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        following.ifPresent(UnderCluster.Following::close);
+    }
+}

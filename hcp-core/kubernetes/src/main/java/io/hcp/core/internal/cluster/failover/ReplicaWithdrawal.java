@@ -1,0 +1,102 @@
+package io.hcp.core.internal.cluster.failover;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.gateway.Endpoints;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.time.Poller;
+import io.hcp.core.internal.time.Time;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes one replica on a silent node out of its Service, by setting the pod's condition {@code Ready} to false. That is
+ * what Kubernetes' node controller does later. The pod keeps its labels and its owner, and its kubelet makes it ready
+ * again within 10 s of the node's return.
+ */
+record ReplicaWithdrawal(UnderCluster cluster, Time time) {
+
+    private static final String REASON = "NodeSilent";
+    private static final Duration RECHECK_LIMIT = Duration.ofSeconds(10);
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaWithdrawal.class);
+
+    enum Outcome {
+        DONE,
+        TRY_AGAIN
+    }
+
+    Outcome attempt(WatchedPod pod) {
+        try {
+            return withdraw(pod);
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.BLOCKED) {
+                LOG.debug("cannot mark pod {} as not ready yet", pod.name(), e);
+                return Outcome.TRY_AGAIN;
+            }
+            LOG.warn("cannot mark pod {} on a silent node as not ready: {}", pod.name(), e.getMessage());
+            return Outcome.DONE;
+        }
+    }
+
+    private Outcome withdraw(WatchedPod pod) {
+        if (handshake(pod) != Endpoints.Handshake.SILENT) {
+            return Outcome.TRY_AGAIN;
+        }
+        TenantWorkloads workloads =
+                new TenantWorkloads(new TenantNames(cluster.namespace(), pod.tenant()), cluster.objects());
+        List<PodView> replicas = workloads.replicas();
+        Optional<PodView> current = replicas.stream()
+                .filter(one -> one.uid().equals(pod.uid()) && one.isReady())
+                .findFirst();
+        if (current.isEmpty()) {
+            return Outcome.DONE; // Another process was faster.
+        }
+        if (servingElsewhere(pod, replicas).noneMatch(other -> handshake(other) == Endpoints.Handshake.COMPLETED)) {
+            return Outcome.TRY_AGAIN;
+        }
+        String node = pod.node().orElseThrow();
+        String message = "node " + node + " does not answer, while all other nodes do";
+        ClusterObject marked = cluster.objects()
+                .replacePodStatus(current.get().markedUnready(REASON, message, cluster.serverTime(time.instant())));
+        LOG.warn("took pod {} in namespace {} out of its Service: {}", pod.name(), cluster.namespace(), message);
+        ClusterObject asBefore = marked.with(current.get().object().object("status"), "status");
+        long deadline = time.nanoTime() + RECHECK_LIMIT.toNanos();
+        return Poller.every(time, Duration.ofSeconds(1))
+                .before(deadline)
+                .retry(
+                        () -> undoIfLast(pod, workloads, asBefore),
+                        failure -> failure.retryable()
+                                && failure.kind() != ErrorKind.CONFLICT
+                                && !time.left(deadline).isZero());
+    }
+
+    /**
+     * Across a partition, another process may have marked the other replicas at the same moment. Each process checks
+     * after its own write, so at least one of them notices that.
+     */
+    private Outcome undoIfLast(WatchedPod pod, TenantWorkloads workloads, ClusterObject asBefore) {
+        if (servingElsewhere(pod, workloads.replicas()).findAny().isEmpty()) {
+            cluster.objects().replacePodStatus(asBefore);
+            LOG.warn("put pod {} back into its Service, because no other replica is ready", pod.name());
+        }
+        return Outcome.DONE;
+    }
+
+    private static Stream<WatchedPod> servingElsewhere(WatchedPod pod, List<PodView> replicas) {
+        return replicas.stream()
+                .map(WatchedPod::of)
+                .filter(other -> other.serves() && !other.node().equals(pod.node()));
+    }
+
+    private Endpoints.Handshake handshake(WatchedPod pod) {
+        return cluster.endpoints().handshake(pod.address().orElseThrow(), NodeContacts.TIMEOUT);
+    }
+}

@@ -1,0 +1,96 @@
+package io.hcp.core.internal.cluster.status;
+
+import io.hcp.api.Condition;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.state.StatusView;
+import io.hcp.core.internal.cluster.view.PodView;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Computes condition {@code HighlyAvailable}, which names a single point of failure. No I/O. */
+public final class RedundancyCondition {
+
+    private static final String SINGLE_REPLICA = "SingleReplica";
+    private static final String SINGLE_MEMBER = "SingleEtcdMember";
+    private static final String ONE_NODE = "ReplicasOnOneNode";
+    private static final String REMEDY = ". Remedy: set spec.highAvailability";
+
+    private RedundancyCondition() {}
+
+    /** Returns the condition; empty while no replica is ready. Gets the pods only if the spec does not decide it. */
+    public static Optional<Condition> of(ClusterObject resource, Supplier<List<PodView>> pods) {
+        return ofSpec(resource).or(() -> ofPods(AssignedFields.merge(resource), pods.get()));
+    }
+
+    /** Returns the condition if the spec has a single point of failure. Does not parse the spec. */
+    static Optional<Condition> ofSpec(ClusterObject resource) {
+        ClusterObject merged = AssignedFields.merge(resource);
+        if (merged.number("spec", "controlPlane", "replicas") == 1) {
+            return failing(SINGLE_REPLICA, "the API is unavailable if the node of the only replica fails" + REMEDY);
+        }
+        return members(merged) == 1
+                ? failing(SINGLE_MEMBER, "the API is unavailable if the node of the only etcd member fails" + REMEDY)
+                : Optional.empty();
+    }
+
+    private static long members(ClusterObject merged) {
+        return merged.number("spec", "dataStore", "etcd", "members");
+    }
+
+    private static Optional<Condition> ofPods(ClusterObject merged, List<PodView> pods) {
+        List<PodView> ready = pods.stream().filter(PodView::isReady).toList();
+        Set<String> nodes = ready.stream()
+                .filter(PodView::isReplica)
+                .flatMap(pod -> pod.node().stream())
+                .collect(Collectors.toSet());
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        if (nodes.size() == 1) {
+            return failing(
+                    ONE_NODE,
+                    "all ready replicas are on node " + nodes.iterator().next()
+                            + ". Remedy: repair or add a node, and set spec.controlPlane.rebalance");
+        }
+        if (ready.stream().filter(PodView::isMember).count() < members(merged)) {
+            return failing(
+                    "EtcdMemberDown",
+                    "etcd loses its quorum if another member fails. Remedy: see condition "
+                            + Condition.DATASTORE_MEMBERS_READY);
+        }
+        if (ready.stream()
+                        .filter(PodView::isMember)
+                        .map(PodView::node)
+                        .distinct()
+                        .count()
+                < members(merged)) {
+            return failing(
+                    "EtcdMembersOnOneNode",
+                    "two etcd members share a node. Remedy: remove the spread constraint that allows this from spec.dataStore.etcd.pods, and replace one member's volume");
+        }
+        String message = members(merged) == 0
+                ? "the replicas are on several nodes; the shared datastore is not assessed"
+                : "the replicas and the etcd members are on several nodes";
+        return Optional.of(new Condition(Condition.HIGHLY_AVAILABLE, Condition.Status.TRUE, "Redundant", message));
+    }
+
+    private static Optional<Condition> failing(String reason, String message) {
+        return Optional.of(new Condition(Condition.HIGHLY_AVAILABLE, Condition.Status.FALSE, reason, message));
+    }
+
+    /** Returns the stored condition if it was derived from the pods. */
+    static Optional<Condition> storedOfPods(ClusterObject resource) {
+        return new StatusView(resource)
+                .condition(Condition.HIGHLY_AVAILABLE)
+                .filter(known -> !Set.of(SINGLE_REPLICA, SINGLE_MEMBER).contains(known.reason()));
+    }
+
+    /** Returns whether the status says that all ready replicas are on one node; empty if it does not assess that. */
+    public static Optional<Boolean> reportsOneNode(ClusterObject resource) {
+        return storedOfPods(resource).map(known -> known.reason().equals(ONE_NODE));
+    }
+}

@@ -1,0 +1,78 @@
+package io.hcp.core.internal.cluster.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.core.internal.cluster.gateway.Endpoints;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class NodeContactsTest {
+
+    private static final long SECOND = 1_000_000_000;
+
+    private final NodeContacts contacts = new NodeContacts();
+
+    NodeContactsTest() {
+        Stream.of("a", "b", "c").forEach(node -> probe(node, true, 0, 0));
+    }
+
+    private void probe(String node, boolean answered, int begun, int ended) {
+        boolean unusedDue = contacts.claim(node, ended * SECOND);
+        boolean unusedAgain = contacts.record(
+                node,
+                answered ? Endpoints.Handshake.COMPLETED : Endpoints.Handshake.SILENT,
+                begun * SECOND,
+                ended * SECOND);
+        contacts.release(node);
+    }
+
+    private void missThreeTimes(String node, int secondsEach) {
+        for (int i = 0; i < NodeContacts.MISSES; i++) {
+            probe(node, false, 2 + i * secondsEach, 2 + (i + 1) * secondsEach);
+        }
+    }
+
+    private Optional<String> lost(int second) {
+        return contacts.loss(second * SECOND).map(NodeContacts.Loss::node);
+    }
+
+    @Test
+    void loss_untilEveryOtherNodeHasAnsweredAgain_isNotDeclared() {
+        missThreeTimes("a", 1);
+        probe("b", true, 4, 4);
+        boolean unused = contacts.claim("c", 5 * SECOND);
+        assertThat(lost(5)).isEmpty();
+
+        probe("c", true, 5, 5);
+
+        assertThat(lost(5)).contains("a");
+    }
+
+    @Test
+    void loss_whileAnotherNodeHasMissedOneProbe_isNotDeclared() {
+        missThreeTimes("a", 1);
+        probe("b", true, 4, 4);
+        probe("c", true, 3, 3);
+        probe("c", false, 4, 5);
+
+        assertThat(lost(5)).isEmpty();
+    }
+
+    @Test
+    void loss_probesOfAStarvedProcess_doNotCount() {
+        missThreeTimes("a", 5);
+        probe("b", true, 17, 17);
+        probe("c", true, 17, 17);
+
+        assertThat(lost(17)).isEmpty();
+    }
+
+    @Test
+    void claim_bySeveralNamespaces_isGrantedOnce() {
+        Object client = new Object();
+
+        assertThat(NodeContacts.of(client).claim("a", 0)).isTrue();
+        assertThat(NodeContacts.of(client).claim("a", 0)).isFalse();
+    }
+}
