@@ -59,6 +59,7 @@ nav:
       - java/backends.md
   - Operations:
       - operations/production-checklist.md
+      - operations/high-availability.md
       - operations/sizing.md
       - operations/operator.md
       - operations/nodes.md

@@ -30,8 +30,8 @@ final class BarePrograms {
     private final Map<String, String> replaced = new LinkedHashMap<>();
     private final Map<String, ProcessBuilder> programs = new TreeMap<>();
 
-    /** Copies the command lines and files of a running tenant that has one replica and one etcd member. */
-    BarePrograms(String tenant, Path directory) throws IOException {
+    /** Copies the command lines and files of a running tenant that has one replica, and at most one etcd member. */
+    BarePrograms(String tenant, Map<String, Long> processes, Path directory) throws IOException {
         this.directory = directory;
         replaced.put(Pattern.quote(PodTopology.host(tenant + "-etcd", tenant + "-etcd-0")), "localhost");
         replaced.put("0\\.0\\.0\\.0", "127.0.0.1");
@@ -43,7 +43,7 @@ final class BarePrograms {
                 replaced.put("(?<=[:=])" + port + "\\b", Integer.toString(free.getLocalPort()));
             }
         }
-        for (Map.Entry<String, Long> process : TenantProcesses.of(tenant).entrySet()) {
+        for (Map.Entry<String, Long> process : processes.entrySet()) {
             programs.put(process.getKey(), copy(process.getKey(), process.getValue()));
         }
     }
@@ -85,12 +85,15 @@ final class BarePrograms {
     }
 
     /**
-     * Starts the processes with an empty etcd, and returns the seconds until the API server is ready.
+     * Starts the processes with an empty etcd or key prefix, and returns the seconds until the API server is ready.
      *
      * @param etcdFirst whether to wait until etcd is ready before starting the other processes
      */
     double secondsToReady(ReadyzClient client, boolean etcdFirst) throws IOException {
         run("rm", "-rf", directory.resolve("volume").toString());
+        programs.values()
+                .forEach(program -> program.command()
+                        .replaceAll(word -> word.startsWith("--etcd-prefix=") ? word + "/next" : word));
         List<Process> started = new ArrayList<>();
         try {
             long begun = System.nanoTime();

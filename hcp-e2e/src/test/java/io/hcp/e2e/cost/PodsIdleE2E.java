@@ -2,12 +2,10 @@ package io.hcp.e2e.cost;
 
 import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.e2e.runner.Bounds;
@@ -15,7 +13,6 @@ import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.pods.TenantPods;
 import io.hcp.e2e.support.pods.Tenants;
-import io.hcp.testbed.Programs;
 import io.hcp.testbed.under.UnderClusterExtension;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +30,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @EndToEnd(
         name = "pods-idle",
-        method = "Measures one more idle tenant beside ten, and the same binaries with kubeadm's flags and probes")
+        method =
+                "Measures one more idle tenant with profile `Compact` beside ten, and the same binaries with kubeadm's flags and probes")
 class PodsIdleE2E {
     private static final String NAMESPACE = "tenants";
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -53,15 +51,16 @@ class PodsIdleE2E {
             UnderClusterExtension.shared(o -> o.nodes(1).volumesPerNode(NEIGHBOURS + OURS.size() + KUBEADM.size()));
 
     private final KubernetesClient client = UNDER.cluster().client();
+    private final Workloads workloads = new Workloads(client, NAMESPACE);
 
     @Test
     void idle_comparedWithKubeadm(TestReporter reporter) {
         createTenants();
-        KUBEADM.forEach(this::giveKubeadmsFlags);
+        KUBEADM.forEach(workloads::giveKubeadmsFlags);
         for (int i = 0;
                 i < OURS.size();
                 i++) { // restart ours too, so that neither side has garbage from its first start
-            restart(List.of(OURS.get(i), KUBEADM.get(i)));
+            workloads.restart(List.of(OURS.get(i), KUBEADM.get(i)));
         }
         IdleCost.pass(SETTLED);
         Map<String, SortedMap<String, Long>> tenants = Stream.concat(OURS.stream(), KUBEADM.stream())
@@ -115,7 +114,9 @@ class PodsIdleE2E {
                         .map(name -> TenantPods.small(name, ExposureType.CLUSTER_IP)));
         try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "idle")) {
             tenants.hcp().install();
-            all.forEach(tenant -> tenants.hcp().apply(tenant).awaitReady(LIMIT));
+            all.forEach(tenant -> tenants.hcp()
+                    .apply(tenant.withControlPlane(plane -> plane.performanceProfile(PerformanceProfile.COMPACT)))
+                    .awaitReady(LIMIT));
         }
     }
 
@@ -129,56 +130,5 @@ class PodsIdleE2E {
                         .controllerManager(manager -> manager.resources(small))
                         .scheduler(scheduler -> scheduler.resources(small)))
                 .withDataStore(store -> store.etcd(etcd -> etcd.resources(small)));
-    }
-
-    /** Edits the workloads directly. The library is closed, so it does not revert the change. */
-    private void giveKubeadmsFlags(String tenant) {
-        KubeadmFlags kubeadm = KubeadmFlags.of(minor());
-        client.apps()
-                .statefulSets()
-                .inNamespace(NAMESPACE)
-                .withName(tenant + "-etcd")
-                .accept(etcd ->
-                        etcd.getSpec().getTemplate().getSpec().getContainers().forEach(kubeadm::apply));
-        client.apps()
-                .deployments()
-                .inNamespace(NAMESPACE)
-                .withName(tenant)
-                .accept(plane ->
-                        plane.getSpec().getTemplate().getSpec().getContainers().forEach(kubeadm::apply));
-        await().atMost(LIMIT)
-                .until(() -> pods(tenant).stream()
-                        .anyMatch(pod ->
-                                pod.getSpec().getContainers().get(0).getEnv().isEmpty() && Readiness.isPodReady(pod)));
-    }
-
-    private void restart(List<String> tenants) {
-        List<Pod> before =
-                tenants.stream().flatMap(tenant -> pods(tenant).stream()).toList();
-        List<String> uids =
-                before.stream().map(pod -> pod.getMetadata().getUid()).toList();
-        before.forEach(pod -> client.resource(pod).withGracePeriod(1).delete());
-        await().atMost(LIMIT)
-                .pollInterval(Duration.ofSeconds(1))
-                .until(() -> tenants.stream()
-                        .map(this::pods)
-                        .allMatch(pods -> pods.size() == 2
-                                && pods.stream()
-                                        .allMatch(pod -> Readiness.isPodReady(pod)
-                                                && !uids.contains(
-                                                        pod.getMetadata().getUid()))));
-    }
-
-    private List<Pod> pods(String tenant) {
-        return client.pods()
-                .inNamespace(NAMESPACE)
-                .withLabel("hcp.io/tenant", tenant)
-                .list()
-                .getItems();
-    }
-
-    private static String minor() {
-        String version = Programs.KUBERNETES_VERSION;
-        return version.substring(0, version.lastIndexOf('.'));
     }
 }

@@ -2,6 +2,7 @@ package io.hcp.e2e.cost;
 
 import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.ControlPlane;
@@ -15,17 +16,21 @@ import io.hcp.e2e.support.pods.Screen;
 import io.hcp.e2e.support.pods.TenantPods;
 import io.hcp.e2e.support.pods.Tenants;
 import io.hcp.testbed.bench.Ratio;
+import io.hcp.testbed.cluster.NamespaceSecrets;
+import io.hcp.testbed.local.RealStore;
 import io.hcp.testbed.under.UnderClusterExtension;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -40,16 +45,17 @@ import org.junit.jupiter.api.io.TempDir;
 @EndToEnd(
         name = "pods-start",
         method =
-                "Compares the time from `apply` to `/readyz` with that of the same binaries as plain processes; medians of seven runs")
+                "Compares the time from `apply` to `/readyz` with that of the same binaries as plain processes; medians of nine runs, with an own etcd and in a running shared one")
 class PodsStartE2E {
     private static final String NAMESPACE = "tenants";
     private static final String NAME = "start";
     private static final String ADDRESS = "10.203.240.90";
     private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final int RUNS = 7;
+    private static final int RUNS = 9;
     private static final double MOST = Bounds.of("pods-start.max-ratio-without-waits");
     private static final double MOST_WITH_WAITS = Bounds.of("pods-start.max-ratio");
     private static final String ANSWERED = "client: got /readyz through the load balancer";
+    private static final String RETURNED = "library: awaitReady returned, pods can be created";
     private static final TenantControlPlane TENANT =
             TenantPods.small(NAME, ExposureType.LOAD_BALANCER).withNetworkProfile(network -> network.address(ADDRESS));
 
@@ -58,21 +64,85 @@ class PodsStartE2E {
 
     private final KubernetesClient client = UNDER.cluster().client();
 
+    @BeforeAll
+    static void createNamespace() {
+        Tenants.createNamespace(UNDER.cluster().client(), NAMESPACE);
+    }
+
+    /** The baseline uses the etcd user of a tenant that stays, without pods, and a new key prefix in each run. */
+    @Test
+    void applyInSharedEtcd_comparedWithPlainProcesses(@TempDir Path files, TestReporter reporter) throws IOException {
+        TenantControlPlane sharing = TENANT.withDataStore(data -> data.name(RealStore.NAME));
+        try (RealStore store = new RealStore(UNDER.cluster().hostAddress(), new NamespaceSecrets(client, NAMESPACE));
+                Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, NAME)) {
+            HostedControlPlanes hcp = tenants.hcp();
+            hcp.install();
+            hcp.apply(store.describe());
+            ControlPlane model = hcp.apply(
+                            TenantPods.small("model", ExposureType.CLUSTER_IP).withDataStore(sharing.dataStore()))
+                    .awaitReady(LIMIT);
+            BarePrograms bare = new BarePrograms(
+                    "model", TenantProcesses.sharing(model.spec().tenantId().orElseThrow()), files);
+            ReadyzClient ofBare = new ReadyzClient(StoredManifests.awaitAuthority(client, NAMESPACE, "model"));
+            client.apps().deployments().inNamespace(NAMESPACE).withName("model").scale(0);
+            client.pods().inNamespace(NAMESPACE).withGracePeriod(1).delete();
+            await().atMost(LIMIT)
+                    .until(() -> client.pods()
+                            .inNamespace(NAMESPACE)
+                            .list()
+                            .getItems()
+                            .isEmpty());
+            List<Map<String, Double>> timelines = new ArrayList<>();
+            List<Double> floors = new ArrayList<>();
+            for (int i = 0; i < RUNS; i++) {
+                timelines.add(create(hcp, sharing));
+                delete(hcp);
+                floors.add(bare.secondsToReady(ofBare, false));
+            }
+            hcp.delete("model").await(LIMIT);
+            Ratio ratio = compare("in a shared etcd", timelines, floors, reporter);
+            Figure.goalAtMost(reporter, "pods-start.goal-ratio-shared-etcd", ratio.ofMedians());
+        }
+    }
+
+    private static Ratio compare(
+            String where, List<Map<String, Double>> timelines, List<Double> floors, TestReporter reporter) {
+        CreationTimeline.medians(timelines).forEach(Screen::tell);
+        List<Double> answered = timelines.stream().map(run -> at(run, ANSWERED)).toList();
+        double slowest = Collections.max(answered);
+        tell("the slowest run:");
+        CreationTimeline.medians(List.of(timelines.get(answered.indexOf(slowest))))
+                .forEach(Screen::tell);
+        Ratio whole = new Ratio(answered, floors);
+        Figure.publish(
+                reporter,
+                String.format(
+                        Locale.ROOT,
+                        "%s, `/readyz` succeeded after %.1f s (%.1f to %.1f s), %.2f times as long as with plain processes, and `awaitReady` returned %.1f s later",
+                        where,
+                        Ratio.median(answered),
+                        Collections.min(answered),
+                        slowest,
+                        whole.ofMedians(),
+                        Ratio.median(between(timelines, ANSWERED, RETURNED))));
+        Figure.goalAtMost(reporter, "pods-start.goal-slowest-to-median", slowest / Ratio.median(answered));
+        return whole;
+    }
+
     @Test
     void apply_comparedWithPlainProcesses(@TempDir Path files, TestReporter reporter) throws IOException {
-        Tenants.createNamespace(client, NAMESPACE);
         List<Map<String, Double>> timelines = new ArrayList<>();
         List<Double> inOrder = new ArrayList<>();
         List<Double> atOnce = new ArrayList<>();
         try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, NAME)) {
             HostedControlPlanes hcp = tenants.hcp();
             hcp.install();
-            var unusedWarmUp = create(hcp);
-            BarePrograms bare = new BarePrograms(NAME, files);
+            var unusedWarmUp = create(hcp, TENANT);
+            BarePrograms bare = new BarePrograms(NAME, TenantProcesses.of(NAME), files);
             ReadyzClient ofBare = readyzClient();
             delete(hcp);
             for (int i = 1; i <= RUNS; i++) {
-                Map<String, Double> timeline = create(hcp);
+                Map<String, Double> timeline = create(hcp, TENANT);
                 delete(hcp);
                 timelines.add(timeline);
                 inOrder.add(bare.secondsToReady(ofBare, true));
@@ -90,11 +160,11 @@ class PodsStartE2E {
     }
 
     private static void judge(List<Map<String, Double>> timelines, List<Double> floors, TestReporter reporter) {
-        CreationTimeline.medians(timelines).forEach(Screen::tell);
         List<Double> answered = timelines.stream().map(run -> at(run, ANSWERED)).toList();
         List<Double> starting = between(timelines, CreationTimeline.WRITTEN, CreationTimeline.ETCD_STARTED);
         List<Double> routing = between(timelines, CreationTimeline.READY, ANSWERED);
-        Ratio whole = new Ratio(answered, floors);
+        Ratio whole = compare("with an own etcd", timelines, floors, reporter);
+        Figure.goalAtMost(reporter, "pods-start.goal-ratio", whole.ofMedians());
         Ratio rest = new Ratio(
                 IntStream.range(0, RUNS)
                         .mapToObj(i -> answered.get(i) - starting.get(i) - routing.get(i))
@@ -105,14 +175,10 @@ class PodsStartE2E {
                 reporter,
                 String.format(
                         Locale.ROOT,
-                        "`/readyz` succeeded after %.1f s, %.2f times as long as with plain processes; the under cluster took %.1f s to start etcd and %.1f s"
-                                + " to route to the ready API server; without these waits the ratio is %.2f",
-                        Ratio.median(answered),
-                        whole.ofMedians(),
+                        "of that, the under cluster took %.1f s to start etcd and %.1f s to route to the ready API server; without these waits the ratio is %.2f",
                         Ratio.median(starting),
                         Ratio.median(routing),
                         rest.ofMedians()));
-        Figure.goalAtMost(reporter, "pods-start.goal-ratio", whole.ofMedians());
         assertThat(whole.ofMedians()).isLessThanOrEqualTo(MOST_WITH_WAITS);
         assertThat(rest.ofMedians())
                 .as("ratio without the waits for the under cluster")
@@ -127,14 +193,14 @@ class PodsStartE2E {
         return Objects.requireNonNull(timeline.get(event), event);
     }
 
-    private Map<String, Double> create(HostedControlPlanes hcp) {
+    private Map<String, Double> create(HostedControlPlanes hcp, TenantControlPlane spec) {
         try (CreationTimeline timeline = new CreationTimeline(client, NAMESPACE, NAME)) {
             Instant begun = Instant.now();
-            ControlPlane tenant = hcp.apply(TENANT);
+            ControlPlane tenant = hcp.apply(spec);
             readyzClient().awaitReady("https://" + ADDRESS + ":6443");
             timeline.mark(ANSWERED);
             tenant.awaitReady(LIMIT);
-            timeline.mark("library: awaitReady returned, pods can be created");
+            timeline.mark(RETURNED);
             return timeline.since(begun);
         }
     }

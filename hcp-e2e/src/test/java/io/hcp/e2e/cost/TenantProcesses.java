@@ -26,17 +26,26 @@ final class TenantProcesses {
      * Returns the PIDs by binary name. Identifies the tenant's pods by flags that contain its etcd member's host name.
      */
     static SortedMap<String, Long> of(String tenant) {
+        return withFlag("://" + tenant + "-etcd-0.", PROGRAMS.size());
+    }
+
+    /** Like {@link #of}, for a tenant in a shared etcd. */
+    static SortedMap<String, Long> sharing(String tenantId) {
+        return withFlag("--etcd-prefix=/" + tenantId, PROGRAMS.size() - 1);
+    }
+
+    private static SortedMap<String, Long> withFlag(String text, int expected) {
         Map<Long, List<String>> all =
                 ProcessHandle.allProcesses().collect(Collectors.toMap(ProcessHandle::pid, TenantPods::commandLine));
         all.values().removeIf(words -> words.isEmpty() || !PROGRAMS.contains(words.get(0)));
         Set<String> pods = all.entrySet().stream()
-                .filter(one -> one.getValue().stream().anyMatch(word -> word.contains("://" + tenant + "-etcd-0.")))
+                .filter(one -> one.getValue().stream().anyMatch(word -> word.contains(text)))
                 .flatMap(one -> pod(one.getKey()).stream())
                 .collect(Collectors.toSet());
         SortedMap<String, Long> found = new TreeMap<>();
         all.forEach((pid, words) -> pod(pid).filter(pods::contains).ifPresent(any -> found.put(words.get(0), pid)));
-        if (found.size() != PROGRAMS.size()) {
-            throw new IllegalStateException("of " + tenant + " there are " + found.keySet());
+        if (found.size() != expected) {
+            throw new IllegalStateException("the pods with " + text + " run " + found.keySet());
         }
         return found;
     }

@@ -56,6 +56,8 @@ class PodsCrashE2E {
             "DeletionSteps.takeLastSnapshot",
             "EtcdSpaceMonitor.reclaim",
             "EtcdSteps.replaceMembers",
+            "EtcdSteps.replaceStranded",
+            "ReplicaSpread.move",
             "EtcdSteps.addMembers",
             "EtcdSteps.recover",
             "EtcdSteps.removeSeeded",

@@ -161,7 +161,9 @@ final class Http2Connection {
                 .scheme("https")
                 .authority(access.endpoint().getAuthority())
                 .path(request.path())
-                .add("content-type", "application/json");
+                .add(
+                        "content-type",
+                        request.method().equals("PATCH") ? "application/merge-patch+json" : "application/json");
         byte[] body = request.body().getBytes(StandardCharsets.UTF_8);
         var unusedHeaders = stream.write(new DefaultHttp2HeadersFrame(headers, body.length == 0));
         if (body.length > 0) {

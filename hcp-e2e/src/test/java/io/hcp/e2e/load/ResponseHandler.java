@@ -57,8 +57,9 @@ final class ResponseHandler extends SimpleChannelInboundHandler<Http2StreamFrame
 
     private void append(ByteBuf content) {
         // The load reads only names and numbers, and a frame can end within a UTF-8 character.
+        int searched = buffer.length();
         buffer.append(content.toString(StandardCharsets.ISO_8859_1));
-        for (int end = buffer.indexOf("\n"); isSuccess() && end >= 0; end = buffer.indexOf("\n")) {
+        for (int end = buffer.indexOf("\n", searched); isSuccess() && end >= 0; end = buffer.indexOf("\n")) {
             lines.accept(buffer.substring(0, end));
             buffer.delete(0, end + 1);
         }

@@ -18,8 +18,8 @@ final class Report {
     private static final List<Map.Entry<String, String>> HEADLINES = List.of(
             Map.entry("smoke", "From `helm install` to deletion, with a rollout under load"),
             Map.entry("pods-start", "Start of a tenant in pods"),
-            Map.entry("pods-idle", "An idle tenant"),
-            Map.entry("pods-ha", "Failures with three replicas and three etcd members"),
+            Map.entry("pods-idle", "An idle tenant with profile `Compact`"),
+            Map.entry("failover", "Failures with three replicas and three etcd members"),
             Map.entry("pki-bench", "Time to create a tenant's certificates"));
 
     private final List<Measurement> measurements;

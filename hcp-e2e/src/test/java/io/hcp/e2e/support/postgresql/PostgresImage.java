@@ -3,7 +3,11 @@ package io.hcp.e2e.support.postgresql;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.under.image.DebianImage;
 import io.hcp.testbed.under.image.Image;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** PostgreSQL images for CloudNativePG, with Barman Cloud for backups to an object store. */
 public final class PostgresImage {
@@ -63,8 +67,14 @@ public final class PostgresImage {
         return List.of(kine(), DatabaseOperator.image(), ofMajor(15), ofMajor(18), barmanCloud());
     }
 
-    /** The image of kine, which tenants on PostgreSQL have in their pods. */
+    /** The image of kine, which tenants on PostgreSQL have in their pods. Like the upstream image, it has BusyBox. */
     public static Image kine() {
-        return Image.of("docker.io/rancher/kine:v" + Programs.version("kine"), Programs.provide("kine"), "kine");
+        return new Image(
+                "docker.io/rancher/kine:v" + Programs.version("kine"),
+                Map.of("/bin/kine", Programs.provide("kine"), "/bin/busybox", Path.of("/bin/busybox")),
+                Stream.of("sh", "wget", "grep", "cat")
+                        .collect(Collectors.toMap(applet -> "/bin/" + applet, applet -> "busybox")),
+                List.of("/bin/kine"),
+                List.of());
     }
 }
