@@ -313,7 +313,9 @@ class PodsDatastoreTest {
                         "Reconciled False DatastoreExchanged",
                         "Reconciling True DatastoreExchanged",
                         "HighlyAvailable False SingleEtcdMember");
-        assertThat(conditions()).containsExactly("Ready True Serving", "Reconciled True AsDescribed");
+        assertThat(conditions())
+                .containsExactly(
+                        "Ready True Serving", "Reconciled True AsDescribed", "HighlyAvailable False SingleEtcdMember");
         assertThat(uids()).hasSize(1).isNotEqualTo(before);
         assertThat(object(world, "Pod acme-etcd-0")).matches(pod -> hasSnapshots(pod, 5_000));
     }
