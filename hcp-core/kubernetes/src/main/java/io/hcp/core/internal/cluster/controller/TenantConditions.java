@@ -44,7 +44,7 @@ public record TenantConditions(
 
     private void publishHealth(Lease lease) {
         members.update(lease);
-        spread.publish(lease);
+        spread.update(lease);
         probe.findings().unpublished().forEach(condition -> status.setCondition(lease, condition));
     }
 }

@@ -115,10 +115,16 @@ public record ReplicaSpread(
                         .orElse("evicted pod " + move.replica()));
     }
 
-    /** Updates the condition. Lists the pods only if the spec has no single point of failure. */
+    /** Updates the condition before an operation, unless the tenant has never served. */
+    public void update(Lease lease) {
+        if (resource.known().filter(TenantResource::isBootstrapped).isPresent()) {
+            publish(lease);
+        }
+    }
+
+    /** Publishes the condition. Lists the pods only if the spec has no single point of failure. */
     public void publish(Lease lease) {
         resource.known()
-                .filter(TenantResource::isBootstrapped)
                 .flatMap(tenant -> RedundancyCondition.of(tenant.object(), workloads::pods))
                 .ifPresent(condition -> status.setCondition(lease, condition));
     }

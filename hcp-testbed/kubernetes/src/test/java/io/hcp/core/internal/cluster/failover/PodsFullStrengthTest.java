@@ -69,6 +69,13 @@ class PodsFullStrengthTest extends NodeLossFixture {
     }
 
     @Test
+    void condition_ofANewTenant_isSetByItsCreation() {
+        operator.hcp.apply(REDUNDANT).awaitReady(LIMIT);
+
+        assertThat(redundancy()).isEqualTo("Redundant");
+    }
+
+    @Test
     void highAvailability_turnedOnByGitOps_leavesTheSpecAsWritten() {
         run();
         world.applyAsOther(description("acme"));
