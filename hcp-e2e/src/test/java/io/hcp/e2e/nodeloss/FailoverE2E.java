@@ -58,13 +58,13 @@ class FailoverE2E {
             operator.step("create the tenant", () -> tenant.create(OPERATORS));
             List<UnderNode> nodes = operator.cluster().nodes();
             Map<String, Fault> faults = new LinkedHashMap<>();
-            faults.put(
-                    "API server hangs",
-                    run -> hang(tenant.ready(RedundantTenant.REPLICA).get(run)));
             faults.put("etcd leader lost", run -> cutOffLeader(tenant));
             faults.put("node cut off", onNode(nodes, UnderNode::cutOff, UnderNode::reconnect));
             faults.put("node frozen", onNode(nodes, UnderNode::freeze, UnderNode::thaw));
             faults.put("node killed", onNode(nodes, UnderNode::kill, UnderNode::start));
+            faults.put(
+                    "API server hangs",
+                    run -> hang(tenant.ready(RedundantTenant.REPLICA).get(run)));
             faults.forEach((name, fault) -> operator.step(name, () -> measure(tenant, name, fault, reporter)));
             Figure.publish(reporter, "no acknowledged write and no watch event was lost");
         }
@@ -170,7 +170,7 @@ class FailoverE2E {
                     .ifPresent(Screen::tell);
             repair.run();
             tenant.awaitFullStrength(OPERATORS);
-            await().atMost(Duration.ofMinutes(1))
+            await().atMost(RedundantTenant.LIMIT)
                     .ignoreException(UncheckedIOException.class)
                     .until(() -> {
                         load.assertNothingLost();
