@@ -204,6 +204,11 @@ public final class Load implements AutoCloseable {
         return watches.failures();
     }
 
+    /** Returns how often a watch got status 410, and had to list again. */
+    public int relists() {
+        return watches.relists();
+    }
+
     /** Returns the smallest number of endpoints that the Service {@code kubernetes} ever had. Needs watches. */
     public int fewestEndpoints() {
         return watches.fewestEndpoints();

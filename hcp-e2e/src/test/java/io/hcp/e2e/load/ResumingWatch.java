@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,7 @@ final class ResumingWatch {
     private final String path;
     private final Listener listener;
     private final Consumer<String> failures;
+    private final AtomicInteger relists = new AtomicInteger();
     private volatile String version = "";
     private volatile boolean listed;
     private volatile boolean closed;
@@ -91,6 +93,7 @@ final class ResumingWatch {
             }
         } else if (Integer.valueOf(GONE).equals(event.object().get("code"))) {
             version = "";
+            relists.incrementAndGet();
         } else {
             stream.completeExceptionally(new IOException(line));
         }
@@ -99,6 +102,10 @@ final class ResumingWatch {
     /** Returns whether the watch has a resource version, and therefore gets all later events. */
     boolean hasListed() {
         return listed;
+    }
+
+    int relists() {
+        return relists.get();
     }
 
     /** Resumes on a new connection. */

@@ -65,6 +65,10 @@ final class Watches {
         return List.copyOf(failures);
     }
 
+    int relists() {
+        return watches.stream().mapToInt(ResumingWatch::relists).sum();
+    }
+
     int fewestEndpoints() {
         return endpoints.fewest;
     }

@@ -25,6 +25,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.assertj.core.api.SoftAssertions;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +44,7 @@ class FailoverE2E {
 
     private static final int RUNS = Integer.getInteger("hcp.runs", 3);
     private static final int OPERATORS = 2;
+    private static final int PEER_PORT = 2380;
 
     /** Longer than the 45 s after which client-go gives up a silent connection. */
     private static final Duration FAULT = Duration.ofSeconds(55);
@@ -65,7 +68,9 @@ class FailoverE2E {
             faults.put(
                     "API server hangs",
                     run -> hang(tenant.ready(RedundantTenant.REPLICA).get(run)));
-            faults.forEach((name, fault) -> operator.step(name, () -> measure(tenant, name, fault, reporter)));
+            SoftAssertions losses = new SoftAssertions();
+            faults.forEach((name, fault) -> operator.step(name, () -> measure(tenant, name, fault, reporter, losses)));
+            losses.assertAll();
             Figure.publish(reporter, "no acknowledged write and no watch event was lost");
         }
     }
@@ -106,9 +111,10 @@ class FailoverE2E {
         }
     }
 
-    private static void measure(RedundantTenant tenant, String name, Fault fault, TestReporter reporter) {
+    private static void measure(
+            RedundantTenant tenant, String name, Fault fault, TestReporter reporter, SoftAssertions losses) {
         List<LoadResult> results = IntStream.range(0, RUNS)
-                .mapToObj(run -> run(tenant, fault, run))
+                .mapToObj(run -> run(tenant, fault, run, losses))
                 .toList();
         Figure.publish(
                 reporter,
@@ -142,7 +148,20 @@ class FailoverE2E {
                                 .collect(Collectors.joining(" / ")));
     }
 
-    private static LoadResult run(RedundantTenant tenant, Fault fault, int run) {
+    /**
+     * A member that was cut off is ready as soon as it hears the leader. Its connection to the other follower resumes
+     * only with the next TCP retransmission, and until then the leader's loss would be a second fault.
+     */
+    private static void awaitPeerConnections(RedundantTenant tenant) {
+        List<PodFaults> members = tenant.ready(RedundantTenant.MEMBER).stream()
+                .map(pod -> PodFaults.of(pod.getStatus().getPodIP(), "etcd"))
+                .toList();
+        await().atMost(RedundantTenant.LIMIT)
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> members.stream().noneMatch(member -> member.retransmits(PEER_PORT)));
+    }
+
+    private static LoadResult run(RedundantTenant tenant, Fault fault, int run, SoftAssertions losses) {
         try (Load load = Load.start(
                 tenant.access(),
                 options -> options.newConnections(8)
@@ -170,10 +189,16 @@ class FailoverE2E {
                     .ifPresent(Screen::tell);
             repair.run();
             tenant.awaitFullStrength(OPERATORS);
+            awaitPeerConnections(tenant);
             await().atMost(RedundantTenant.LIMIT)
                     .ignoreException(UncheckedIOException.class)
                     .until(() -> {
-                        load.assertNothingLost();
+                        try {
+                            load.assertNothingLost();
+                        } catch (AssertionError | ConditionTimeoutException e) {
+                            tell(e.getMessage() + "; watches listed again " + load.relists() + " times");
+                            losses.fail(e);
+                        }
                         return true;
                     });
             return result;

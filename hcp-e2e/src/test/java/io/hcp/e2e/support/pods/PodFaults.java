@@ -43,6 +43,12 @@ public record PodFaults(ProcessHandle process) {
         run("iptables", "--flush");
     }
 
+    /** Returns whether an open connection from or to this port waits for its next retransmission. */
+    public boolean retransmits(int port) {
+        return run("ss", "-Htni", "state", "established", "( sport = :%d or dport = :%d )".formatted(port, port))
+                .contains("backoff:");
+    }
+
     /** Sends a signal such as {@code STOP} to the process. */
     public void signal(String signal) {
         CommandLine.run(Duration.ofMinutes(1), Map.of(), List.of("kill", "-" + signal, Long.toString(process.pid())))
