@@ -44,7 +44,6 @@ class FailoverE2E {
 
     private static final int RUNS = Integer.getInteger("hcp.runs", 3);
     private static final int OPERATORS = 2;
-    private static final int PEER_PORT = 2380;
 
     /** Longer than the 45 s after which client-go gives up a silent connection. */
     private static final Duration FAULT = Duration.ofSeconds(55);
@@ -153,12 +152,15 @@ class FailoverE2E {
      * only with the next TCP retransmission, and until then the leader's loss would be a second fault.
      */
     private static void awaitPeerConnections(RedundantTenant tenant) {
-        List<PodFaults> members = tenant.ready(RedundantTenant.MEMBER).stream()
-                .map(pod -> PodFaults.of(pod.getStatus().getPodIP(), "etcd"))
+        List<String> addresses = tenant.ready(RedundantTenant.MEMBER).stream()
+                .map(pod -> pod.getStatus().getPodIP())
                 .toList();
-        await().atMost(RedundantTenant.LIMIT)
-                .pollInterval(Duration.ofSeconds(2))
-                .until(() -> members.stream().noneMatch(member -> member.retransmits(PEER_PORT)));
+        for (String address : addresses) {
+            PodFaults member = PodFaults.of(address, "etcd");
+            await().atMost(RedundantTenant.LIMIT)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .until(() -> addresses.stream().noneMatch(member::retransmitsTo));
+        }
     }
 
     private static LoadResult run(RedundantTenant tenant, Fault fault, int run, SoftAssertions losses) {

@@ -43,10 +43,9 @@ public record PodFaults(ProcessHandle process) {
         run("iptables", "--flush");
     }
 
-    /** Returns whether an open connection from or to this port waits for its next retransmission. */
-    public boolean retransmits(int port) {
-        return run("ss", "-Htni", "state", "established", "( sport = :%d or dport = :%d )".formatted(port, port))
-                .contains("backoff:");
+    /** Returns whether an open connection to a peer waits for its next retransmission. */
+    public boolean retransmitsTo(String peer) {
+        return run("ss", "-Htni", "state", "established", "dst", peer).contains("backoff:");
     }
 
     /** Sends a signal such as {@code STOP} to the process. */
