@@ -5,7 +5,6 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.PodView;
-import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.cluster.MaintainedPods;
 import java.time.Duration;
 import java.util.List;

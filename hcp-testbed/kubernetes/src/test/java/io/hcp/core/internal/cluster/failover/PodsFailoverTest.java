@@ -11,7 +11,6 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.PodView;
-import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.fake.UnderMachines;
 import java.time.Duration;
 import java.util.List;

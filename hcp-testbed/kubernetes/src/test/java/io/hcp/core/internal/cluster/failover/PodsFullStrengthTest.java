@@ -8,7 +8,6 @@ import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.e2e.support.operator.Instance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

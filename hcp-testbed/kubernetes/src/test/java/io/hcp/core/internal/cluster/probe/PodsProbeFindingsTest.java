@@ -8,7 +8,6 @@ import io.hcp.api.model.ComputeResources;
 import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.usage.SizingAdvice;
 import io.hcp.core.internal.cluster.state.StatusView;
-import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.cluster.MaintainedPods;
 import java.time.Duration;
 import java.util.Optional;

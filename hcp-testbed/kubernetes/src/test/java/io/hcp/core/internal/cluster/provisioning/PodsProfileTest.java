@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.model.PerformanceProfile;
-import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.cluster.MaintainedPods;
 import java.time.Duration;
 import java.util.Map;
