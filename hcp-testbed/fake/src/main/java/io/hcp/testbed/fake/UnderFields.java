@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  */
 final class UnderFields {
     private static final Set<String> WHOLE = Set.of("selector", "nodeSelector");
+    private static final Set<String> KEYED_BY_NAME = Set.of("containers", "initContainers", "env", "volumes");
 
     private UnderFields() {}
 
@@ -51,10 +52,18 @@ final class UnderFields {
     private static Map<String, Object> owned(Object fields) {
         Map<String, Object> owned = new LinkedHashMap<>();
         if (fields instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> owned.put("f:" + key, owned(value)));
+            map.forEach((key, value) -> owned.put(
+                    "f:" + key,
+                    KEYED_BY_NAME.contains(key) && value instanceof List<?> items ? ownedByName(items) : owned(value)));
         } else if (fields instanceof List<?> list && list.stream().allMatch(Map.class::isInstance)) {
             list.forEach(item -> owned.put("k:" + owned.size(), owned(item)));
         }
+        return owned;
+    }
+
+    private static Map<String, Object> ownedByName(List<?> items) {
+        Map<String, Object> owned = new LinkedHashMap<>();
+        items.forEach(item -> owned.put("k:{\"name\":\"" + map(item).get("name") + "\"}", owned(item)));
         return owned;
     }
 

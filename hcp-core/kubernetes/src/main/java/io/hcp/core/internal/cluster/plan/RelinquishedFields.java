@@ -46,6 +46,14 @@ final class RelinquishedFields {
             if (items > list.size()) {
                 paths.add(path);
             }
+            list.forEach(item -> namedItem(path, item, fields));
+        }
+    }
+
+    /** Descends into an item of a list that is keyed by name, such as a container. */
+    private void namedItem(String path, Object item, Map<?, ?> owned) {
+        if (item instanceof Map<?, ?> map && map.get("name") instanceof String name) {
+            compare(path + "[" + name + "]", map, owned.get(ITEM + "{\"name\":\"" + name + "\"}"));
         }
     }
 

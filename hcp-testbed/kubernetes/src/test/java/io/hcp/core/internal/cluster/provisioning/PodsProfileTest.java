@@ -29,6 +29,38 @@ class PodsProfileTest extends MaintainedPods {
     }
 
     @Test
+    void env_removedFromTheSpec_leavesThePodTemplate() {
+        Instance program = new Instance();
+        program.hcp
+                .apply(ACME.withControlPlane(plane -> plane.apiServer(api -> api.env(Map.of("GREETING", "hello")))))
+                .awaitReady(LIMIT);
+        assertThat(spec("Deployment acme")).contains("GREETING");
+
+        program.hcp.apply(ACME).awaitReady(LIMIT);
+
+        assertThat(spec("Deployment acme")).doesNotContain("GREETING");
+    }
+
+    @Test
+    void profile_fromLargeToStandard_removesTheVariablesOfEtcd() {
+        Instance program = new Instance();
+        program.hcp
+                .apply(ACME.withControlPlane(plane -> plane.performanceProfile(PerformanceProfile.LARGE)))
+                .awaitReady(LIMIT);
+        assertThat(spec("StatefulSet acme-etcd")).contains("GOGC");
+
+        program.hcp
+                .apply(ACME.withControlPlane(plane -> plane.performanceProfile(PerformanceProfile.STANDARD)))
+                .awaitReady(LIMIT);
+
+        assertThat(spec("StatefulSet acme-etcd")).doesNotContain("GOGC");
+    }
+
+    private String spec(String workload) {
+        return object(workload).orElseThrow().object("spec").toString();
+    }
+
+    @Test
     void olderCrd_thatDropsTheProfile_servesTheDefaultAndRefusesAChoice() {
         world.dropField("spec", "controlPlane", "performanceProfile");
         Instance program = new Instance();
