@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "a23dd7f9"
-inputs: "7938adfdb12dc7e8"
+commit: "a61e2e72"
+inputs: "20991834cd135861"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 90
+seconds: 76
 figures:
 - "7 manifest changes were reconciled automatically; status and events matched the\
   \ golden file, and no event was duplicated"
