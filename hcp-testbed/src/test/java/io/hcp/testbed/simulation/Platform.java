@@ -45,6 +45,10 @@ final class Platform {
                 ? spec.withDataStore(d -> d.name(STORE))
                 : spec.withDataStore(d ->
                         d.name(Optional.empty()).etcd(e -> e.members(kind == History.Store.ONE_MEMBER ? 1 : 3)));
+        if (history.has(History.Action.NODE_FAULT) && kind != History.Store.ADOPTED) {
+            // A failover needs replicas on three nodes.
+            this.tenant = tenant.withControlPlane(p -> p.replicas(3));
+        }
     }
 
     TenantControlPlane tenant() {

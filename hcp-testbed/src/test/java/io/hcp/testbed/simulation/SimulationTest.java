@@ -32,6 +32,17 @@ class SimulationTest {
                 .isEmpty();
     }
 
+    /** Without a withdrawal, the invariants of the failover are never evaluated. */
+    @Test
+    void histories_withNodeFaults_withdrawAReplica() {
+        boolean withdrawn = LongStream.rangeClosed(1, HISTORIES)
+                .mapToObj(History::random)
+                .filter(history -> history.has(History.Action.NODE_FAULT))
+                .anyMatch(history -> Simulation.run(history).trace().counts().containsKey("replica withdrawn"));
+
+        assertThat(withdrawn).isTrue();
+    }
+
     @Test
     void history_sameSeed_sendsTheSameRequestsAtTheSameTimes() {
         History history = History.random(2);
