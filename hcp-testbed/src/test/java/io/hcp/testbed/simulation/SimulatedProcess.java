@@ -145,11 +145,11 @@ final class SimulatedProcess {
     }
 
     void cutOffFrom(String node) {
-        cluster.cutOffFrom(pod -> new PodView(pod).node().equals(Optional.of(node)));
+        cluster.podNetwork().cutOffFrom(pod -> new PodView(pod).node().equals(Optional.of(node)));
     }
 
     void heal() {
-        cluster.cutOffFrom(pod -> false);
+        cluster.podNetwork().cutOffFrom(pod -> false);
         faults.clear();
         untilSuspension = -1;
         setClockAhead(Duration.ZERO);

@@ -51,12 +51,14 @@ final class FakeEndpoints implements Endpoints {
 
     @Override
     public Handshake handshake(String podAddress, Duration limit) {
-        return cluster.handshake(() -> world().list(Kind.POD, Map.of()).stream()
+        cluster.requireAlive();
+        cluster.podNetwork().countHandshake();
+        return world().list(Kind.POD, Map.of()).stream()
                 .filter(pod -> new PodView(pod).address().equals(Optional.of(podAddress)))
-                .filter(pod -> !world().machines().isOnLostNode(pod) && cluster.reaches(pod))
+                .filter(pod -> !world().machines().isOnLostNode(pod) && cluster.podNetwork().reaches(pod))
                 .map(pod -> world().isBroken(pod) ? Handshake.REFUSED : Handshake.COMPLETED)
                 .findFirst()
-                .orElse(Handshake.SILENT));
+                .orElse(Handshake.SILENT);
     }
 
     private UnderWorld world() {

@@ -55,8 +55,7 @@ public final class FakeUnderCluster implements UnderCluster {
     private volatile ClusterObject processLease;
 
     private final Map<String, Runnable> asleep = new ConcurrentHashMap<>();
-    private final AtomicLong handshakes = new AtomicLong();
-    private volatile Predicate<ClusterObject> outOfReach = pod -> false;
+    private final PodNetwork podNetwork = new PodNetwork();
     private volatile boolean busy;
     private volatile boolean woken;
 
@@ -154,29 +153,13 @@ public final class FakeUnderCluster implements UnderCluster {
         }
     }
 
-    /** Keeps this JVM from reaching matching pods at their IP addresses. It still reaches the API server. */
-    public void cutOffFrom(Predicate<ClusterObject> pods) {
-        outOfReach = pods;
-    }
-
-    boolean reaches(ClusterObject pod) {
-        return !outOfReach.test(pod);
+    public PodNetwork podNetwork() {
+        return podNetwork;
     }
 
     /** Sets whether this JVM has a backlog of requests. */
     public void setBusy(boolean backlog) {
         busy = backlog;
-    }
-
-    /** Returns how often this JVM has connected to the IP address of a pod. */
-    public long handshakes() {
-        return handshakes.get();
-    }
-
-    <T> T handshake(Supplier<T> attempt) {
-        requireAlive();
-        handshakes.incrementAndGet();
-        return attempt.get();
     }
 
     /** Returns the kinds that this JVM has listed and watched. */
@@ -236,7 +219,7 @@ public final class FakeUnderCluster implements UnderCluster {
         due.forEach(one -> one.work().run());
     }
 
-    private void requireAlive() {
+    void requireAlive() {
         if (dead) {
             throw new Crashed(toString());
         }
@@ -503,12 +486,7 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public Nodes nodes() {
-        return node -> {
-            synchronized (requests) {
-                requests.add("summary Node");
-            }
-            return read(() -> new FakeUnderNodes(world).summary(node));
-        };
+        return node -> ask("summary Node", () -> read(() -> new FakeUnderNodes(world).summary(node)));
     }
 
     @Override

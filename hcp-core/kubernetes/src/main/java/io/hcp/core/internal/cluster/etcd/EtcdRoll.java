@@ -70,7 +70,7 @@ public record EtcdRoll(
      */
     private void requireClaim(PodView member) {
         String name = workloads.names().claim(member.name());
-        if (workloads.claims().stream().noneMatch(claim -> claim.name().equals(name) && !claim.isDeleting())) {
+        if (workloads.claimOf(member.name()).filter(claim -> !claim.isDeleting()).isEmpty()) {
             throw VolumeClaims.deleted(workloads.names().tenant(), List.of(name))
                     .asException();
         }

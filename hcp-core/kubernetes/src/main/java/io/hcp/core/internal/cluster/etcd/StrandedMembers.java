@@ -51,7 +51,7 @@ public record StrandedMembers(UnderCluster cluster, TenantResourceClient resourc
                         pod.name(),
                         cluster.connectors().etcd().isPresent()
                                 && othersAreSafe(set, members, claims)
-                                && OptionalRequest.orElse(false, () -> isStrandedWithFreeNode(pod, members, claims))));
+                                && OptionalRequest.orElse(false, () -> isStrandedWithFreeNode(pod, members))));
     }
 
     /** Whether all other members are ready, and all claims are the recorded ones and are not being deleted. */
@@ -65,14 +65,12 @@ public record StrandedMembers(UnderCluster cluster, TenantResourceClient resourc
     }
 
     /** Whether the member's volume is stranded, and another node could run the member. */
-    private boolean isStrandedWithFreeNode(PodView member, List<PodView> members, List<ClusterObject> claims) {
+    private boolean isStrandedWithFreeNode(PodView member, List<PodView> members) {
         List<NodeView> nodes = cluster.objects().list(Kind.NODE, Map.of()).stream()
                 .map(NodeView::new)
                 .toList();
-        Set<String> taken = members.stream().flatMap(pod -> pod.node().stream()).collect(Collectors.toSet());
-        return nodes.stream().anyMatch(node -> !taken.contains(node.name()) && node.accepts(member))
-                && claims.stream()
-                        .filter(claim -> claim.name().equals(workloads.names().claim(member.name())))
+        return nodes.stream().anyMatch(node -> node.isFreeFor(member, members))
+                && workloads.claimOf(member.name()).stream()
                         .flatMap(claim -> new ClaimView(claim).volume().stream())
                         .flatMap(name -> cluster.objects().get(Kind.VOLUME, name).stream())
                         .anyMatch(volume -> new VolumeView(volume).isStranded(nodes));

@@ -138,8 +138,7 @@ public final class NodeFailover implements AutoCloseable {
     }
 
     private boolean servesElsewhere(WatchedPod pod) {
-        return pods.of(pod.tenant()).stream()
-                .anyMatch(other -> other.serves() && !other.node().equals(pod.node()));
+        return pod.servingElsewhere(pods.of(pod.tenant()).stream()).findAny().isPresent();
     }
 
     private void withdraw(WatchedPod pod) {

@@ -58,18 +58,18 @@ public record ReplicaSpread(
                         .isPresent())
                 .max(Comparator.comparing(PodView::createdAt))
                 .filter(pod -> replicas.stream().allMatch(PodView::isReady))
-                .flatMap(pod -> newFreeNode(pod, taken).map(node -> new NodeRepairs.Move(pod.name(), node)));
+                .flatMap(pod -> newFreeNode(pod, replicas).map(node -> new NodeRepairs.Move(pod.name(), node)));
     }
 
     /**
      * Returns a free node that has become ready since the pod was created. The scheduler has already rejected the nodes that
      * were ready before, so the pod would be evicted again and again for them.
      */
-    private Optional<String> newFreeNode(PodView pod, List<String> taken) {
+    private Optional<String> newFreeNode(PodView pod, List<PodView> replicas) {
         Instant steadySince = cluster.serverTime(time.instant()).minus(STEADY);
         return nodes().stream()
                 .map(NodeView::new)
-                .filter(node -> !taken.contains(node.name()) && node.accepts(pod))
+                .filter(node -> node.isFreeFor(pod, replicas))
                 .filter(node -> node.readySince()
                         .filter(since -> since.isAfter(pod.createdAt()) && since.isBefore(steadySince))
                         .isPresent())

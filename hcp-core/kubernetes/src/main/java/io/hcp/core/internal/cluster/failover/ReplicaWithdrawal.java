@@ -69,31 +69,33 @@ record ReplicaWithdrawal(UnderCluster cluster, Time time) {
         LOG.warn("took pod {} in namespace {} out of its Service: {}", pod.name(), cluster.namespace(), message);
         ClusterObject asBefore = marked.with(current.get().object().object("status"), "status");
         long deadline = time.nanoTime() + RECHECK_LIMIT.toNanos();
-        return Poller.every(time, Duration.ofSeconds(1))
+        boolean undone = Poller.every(time, Duration.ofSeconds(1))
                 .before(deadline)
                 .retry(
                         () -> undoIfLast(pod, workloads, asBefore),
                         failure -> failure.retryable()
                                 && failure.kind() != ErrorKind.CONFLICT
                                 && !time.left(deadline).isZero());
+        if (undone) {
+            LOG.warn("put pod {} back into its Service, because no other replica is ready", pod.name());
+        }
+        return Outcome.DONE;
     }
 
     /**
      * Across a partition, another process may have marked the other replicas at the same moment. Each process checks
      * after its own write, so at least one of them notices that.
      */
-    private Outcome undoIfLast(WatchedPod pod, TenantWorkloads workloads, ClusterObject asBefore) {
-        if (servingElsewhere(pod, workloads.replicas()).findAny().isEmpty()) {
+    private boolean undoIfLast(WatchedPod pod, TenantWorkloads workloads, ClusterObject asBefore) {
+        boolean last = servingElsewhere(pod, workloads.replicas()).findAny().isEmpty();
+        if (last) {
             cluster.objects().replacePodStatus(asBefore);
-            LOG.warn("put pod {} back into its Service, because no other replica is ready", pod.name());
         }
-        return Outcome.DONE;
+        return last;
     }
 
     private static Stream<WatchedPod> servingElsewhere(WatchedPod pod, List<PodView> replicas) {
-        return replicas.stream()
-                .map(WatchedPod::of)
-                .filter(other -> other.serves() && !other.node().equals(pod.node()));
+        return pod.servingElsewhere(replicas.stream().map(WatchedPod::of));
     }
 
     private Endpoints.Handshake handshake(WatchedPod pod) {

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.failover;
 
+import java.util.stream.Stream;
 import io.hcp.core.internal.cluster.view.PodView;
 import java.util.Optional;
 
@@ -26,5 +27,10 @@ record WatchedPod(String name, String uid, String tenant, Role role, Optional<St
     /** Whether the pod gets the connections to its tenant's Service. */
     boolean serves() {
         return role == Role.READY_REPLICA && node.isPresent() && address.isPresent();
+    }
+
+    /** Returns those of the tenant's pods that serve on another node than this pod's. */
+    Stream<WatchedPod> servingElsewhere(Stream<WatchedPod> pods) {
+        return pods.filter(other -> other.serves() && !other.node().equals(node));
     }
 }

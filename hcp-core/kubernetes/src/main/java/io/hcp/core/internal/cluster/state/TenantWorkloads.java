@@ -82,6 +82,12 @@ public record TenantWorkloads(TenantNames names, ClusterObjects objects) {
                 .filter(claim -> names.isClaim(claim.name()))
                 .toList();
     }
+    public Optional<ClusterObject> claimOf(String member) {
+        return claims().stream()
+                .filter(claim -> claim.name().equals(names.claim(member)))
+                .findFirst();
+    }
+
     /**
      * Returns the names of the PersistentVolumeClaims of the etcd members that are ready. A ready member proves that
      * its volume has data.

@@ -50,6 +50,11 @@ public record NodeView(ClusterObject object) {
                         .allMatch(taint -> spec.parts("tolerations").stream().anyMatch(one -> tolerates(one, taint)));
     }
 
+    /** Whether the node accepts the pod, and runs none of its siblings yet. */
+    public boolean isFreeFor(PodView pod, List<PodView> siblings) {
+        return siblings.stream().noneMatch(sibling -> sibling.node().equals(Optional.of(name()))) && accepts(pod);
+    }
+
     /** Whether the node matches one of these node selector terms. */
     boolean matchesAny(List<ClusterObject> terms) {
         return terms.stream()

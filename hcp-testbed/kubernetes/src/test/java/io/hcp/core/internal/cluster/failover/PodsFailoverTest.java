@@ -101,7 +101,7 @@ class PodsFailoverTest extends NodeLossFixture {
     void operatorCutOff_fromAllOtherNodes_changesNothing() {
         run(REDUNDANT);
 
-        operator.cluster.cutOffFrom(pod -> !isOn(pod, "a"));
+        operator.cluster.podNetwork().cutOffFrom(pod -> !isOn(pod, "a"));
         pass(Duration.ofMinutes(2));
 
         assertThat(world.machines().statusWrites()).isEmpty();
@@ -111,7 +111,7 @@ class PodsFailoverTest extends NodeLossFixture {
     void operatorCutOff_fromOneLiveNode_givesWayToItsKubelet() {
         run(REDUNDANT);
 
-        operator.cluster.cutOffFrom(pod -> isOn(pod, "b"));
+        operator.cluster.podNetwork().cutOffFrom(pod -> isOn(pod, "b"));
         pass(Duration.ofMinutes(2));
 
         assertThat(world.machines().statusWrites()).hasSize(1);
@@ -122,7 +122,7 @@ class PodsFailoverTest extends NodeLossFixture {
     void operatorCutOff_withReplicasOnOnlyTwoNodes_changesNothing() {
         run(ACME);
 
-        operator.cluster.cutOffFrom(pod -> !isOn(pod, serving("acme").get(0)));
+        operator.cluster.podNetwork().cutOffFrom(pod -> !isOn(pod, serving("acme").get(0)));
         pass(Duration.ofMinutes(1));
 
         assertThat(world.machines().statusWrites()).isEmpty();
@@ -130,15 +130,15 @@ class PodsFailoverTest extends NodeLossFixture {
 
     @Test
     void nodeThatNeverAnswered_isLeftAloneAndRarelyProbed() {
-        operator.cluster.cutOffFrom(pod -> true);
+        operator.cluster.podNetwork().cutOffFrom(pod -> true);
         run(REDUNDANT);
-        long before = operator.cluster.handshakes();
+        long before = operator.cluster.podNetwork().handshakes();
 
         world.machines().lose("b");
         pass(Duration.ofSeconds(30));
 
         assertThat(world.machines().statusWrites()).isEmpty();
-        assertThat(operator.cluster.handshakes()).isEqualTo(before);
+        assertThat(operator.cluster.podNetwork().handshakes()).isEqualTo(before);
     }
 
     @Test
@@ -197,11 +197,11 @@ class PodsFailoverTest extends NodeLossFixture {
         run(IntStream.range(0, 8)
                 .mapToObj(i -> tenant("t" + i).withControlPlane(plane -> plane.replicas(3)))
                 .toArray(TenantControlPlane[]::new));
-        long before = operator.cluster.handshakes();
+        long before = operator.cluster.podNetwork().handshakes();
 
         pass(Duration.ofMinutes(1));
 
-        assertThat(operator.cluster.handshakes() - before).isBetween(3L * 15, 3L * 31);
+        assertThat(operator.cluster.podNetwork().handshakes() - before).isBetween(3L * 15, 3L * 31);
     }
 
     /** The replica may still serve clients on its side of a partition, with the old keys. */
