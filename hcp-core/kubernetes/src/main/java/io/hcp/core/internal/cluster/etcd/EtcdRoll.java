@@ -108,6 +108,9 @@ public record EtcdRoll(
                 return true;
             });
         } catch (HcpException e) {
+            if (e.kind() == ErrorKind.CANCELLED) {
+                throw e;
+            }
             LOG.debug("cannot move the etcd leadership away from {}", member.object(), e);
         }
     }
