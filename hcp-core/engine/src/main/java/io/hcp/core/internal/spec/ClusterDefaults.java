@@ -88,7 +88,8 @@ public final class ClusterDefaults {
     }
 
     private static int raised(OptionalInt desired, Optional<OptionalInt> stored) {
-        return Math.max(REDUNDANT, chosen(desired, stored.orElse(OptionalInt.empty()), REDUNDANT));
+        int count = chosen(desired, stored.orElse(OptionalInt.empty()), REDUNDANT);
+        return count < 1 ? count : Math.max(REDUNDANT, count); // Validation must see an invalid count.
     }
 
     private static TenantControlPlane complete(TenantControlPlane desired, Optional<TenantControlPlane> stored) {

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.failover;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -98,6 +99,18 @@ class PodsFullStrengthTest extends NodeLossFixture {
                         .plan(REDUNDANT.withControlPlane(plane -> plane.replicas(2)))
                         .steps())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, -1})
+    void highAvailability_withAnInvalidCount_isRefused(int count) {
+        run(REDUNDANT);
+
+        assertThatThrownBy(() -> operator.hcp.plan(REDUNDANT.withControlPlane(plane -> plane.replicas(count))))
+                .hasMessageContaining("spec.controlPlane.replicas");
+        assertThatThrownBy(() ->
+                        operator.hcp.plan(REDUNDANT.withDataStore(store -> store.etcd(etcd -> etcd.members(count)))))
+                .hasMessageContaining("spec.dataStore.etcd.members");
     }
 
     @Test

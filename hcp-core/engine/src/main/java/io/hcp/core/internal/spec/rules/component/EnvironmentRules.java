@@ -14,13 +14,24 @@ public final class EnvironmentRules {
 
     public static final List<Rule> ALL = List.of(EnvironmentRules::variables);
 
+    private static final String ETCD = "spec.dataStore.etcd";
+    private static final String KINE = "spec.controlPlane.kine";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]{0,127}");
 
-    /** etcd and kine read their flags from these variables, and kine's driver its connection settings. */
-    private static final Pattern FLAGS = Pattern.compile("ETCD_.*|KINE_.*|PG.*");
+    /** etcd and kine read their flags from these variables. */
+    private static final Map<String, String> FLAG_PREFIXES = Map.of(ETCD, "ETCD_", KINE, "KINE_");
+
+    /** Go's runtime ends the process for a malformed GOMEMLIMIT, and silently ignores the other two. */
+    private static final Map<String, Format> FORMATS = Map.of(
+            "GOMEMLIMIT", new Format("off|\\d{1,18}B?|\\d{1,15}KiB|\\d{1,12}MiB|\\d{1,9}GiB|\\d{1,6}TiB", "use a whole number with B, KiB, MiB, GiB or TiB, such as 1GiB, or off"),
+            "GOGC", new Format("off|\\d{1,9}", "use a percentage without a unit, such as 200, or off"),
+            "GOMAXPROCS", new Format("[1-9]\\d{0,8}", "use a whole number of at least 1"));
 
     /** The pod template or its probes depend on these variables. */
     private static final Pattern MANAGED = Pattern.compile("POD_NAME|FOUNDERS|PATH|LD_.*");
+
+    private record Format(String regex, String remedy) {}
 
     private EnvironmentRules() {}
 
@@ -29,12 +40,12 @@ public final class EnvironmentRules {
         check("spec.controlPlane.apiServer", profile.apiServer().env(), problems);
         check("spec.controlPlane.controllerManager", profile.controllerManager().env(), problems);
         check("spec.controlPlane.scheduler", profile.scheduler().env(), problems);
-        check("spec.controlPlane.kine", profile.kine().env(), problems);
+        check(KINE, profile.kine().env(), problems);
         check(
                 "spec.controlPlane.konnectivityServer",
                 profile.konnectivityServer().env(),
                 problems);
-        check("spec.dataStore.etcd", tenant.dataStore().etcd().env(), problems);
+        check(ETCD, tenant.dataStore().etcd().env(), problems);
     }
 
     private static void check(String component, Map<String, String> variables, Problems problems) {
@@ -46,13 +57,17 @@ public final class EnvironmentRules {
                         path,
                         name,
                         "use letters, digits and underscores, and do not start with a digit");
-            } else if (FLAGS.matcher(name).matches()) {
+            } else if (FLAG_PREFIXES.containsKey(component) && name.startsWith(FLAG_PREFIXES.get(component))) {
                 problems.add(
                         "VariableManaged", path, name, "leave it out, and set flags in " + component + ".extraArgs");
+            } else if (component.equals(KINE) && name.startsWith("PG")) {
+                problems.add("VariableManaged", path, name, "leave it out: the DataStore has kine's connection settings");
             } else if (MANAGED.matcher(name).matches()) {
                 problems.add("VariableManaged", path, name, "leave it out: hcp depends on this variable");
             } else if (value.contains("\0")) {
                 problems.add("VariableValueInvalid", path, name, "use a value without NUL characters");
+            } else if (FORMATS.containsKey(name) && !value.matches(FORMATS.get(name).regex())) {
+                problems.add("VariableValueInvalid", path, value, FORMATS.get(name).remedy());
             }
         });
     }
