@@ -10,16 +10,15 @@ import java.util.Set;
  * Field {@code controlPlane.rebalance} and condition {@code HighlyAvailable} of a tenant's custom resource.
  *
  * @param rebalances whether replicas are to spread out again when a node returns
- * @param reportsOneNode whether the status says that all ready replicas are on one node; empty if the status does not
- *     assess that, because the spec has a single point of failure anyway
+ * @param reportedNodes see {@link RedundancyCondition#reportedNodes}
  */
-public record TenantPlacement(boolean rebalances, Optional<Boolean> reportsOneNode) {
+public record TenantPlacement(boolean rebalances, Optional<Integer> reportedNodes) {
 
     /** Reads the fields without parsing the spec, which may be invalid. */
     public static TenantPlacement of(ClusterObject resource) {
         Object rebalance = resource.object("spec", "controlPlane")
                 .getOrDefault("rebalance", resource.object("spec").getOrDefault("highAvailability", false));
-        return new TenantPlacement(rebalance.equals(true), RedundancyCondition.reportsOneNode(resource));
+        return new TenantPlacement(rebalance.equals(true), RedundancyCondition.reportedNodes(resource));
     }
 
     boolean needsReconcile(List<WatchedPod> pods) {
@@ -29,8 +28,8 @@ public record TenantPlacement(boolean rebalances, Optional<Boolean> reportsOneNo
                 .toList();
         int distinct = Set.copyOf(nodes).size();
         return (rebalances && distinct < nodes.size())
-                || reportsOneNode
-                        .filter(reported -> reported != (distinct == 1))
+                || reportedNodes
+                        .filter(reported -> reported != Math.min(distinct, 2))
                         .isPresent()
                 || pods.stream().anyMatch(pod -> pod.role() == WatchedPod.Role.UNSCHEDULABLE_MEMBER);
     }

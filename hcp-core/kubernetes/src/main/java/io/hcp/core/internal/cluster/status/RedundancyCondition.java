@@ -16,24 +16,25 @@ public final class RedundancyCondition {
 
     private static final String SINGLE_REPLICA = "SingleReplica";
     private static final String SINGLE_MEMBER = "SingleEtcdMember";
+    private static final String NO_REPLICA = "NoReadyReplica";
     private static final String ONE_NODE = "ReplicasOnOneNode";
     private static final String REMEDY = ". Remedy: set spec.highAvailability";
 
     private RedundancyCondition() {}
 
-    /** Returns the condition; empty while no replica is ready. Gets the pods only if the spec does not decide it. */
-    public static Optional<Condition> of(ClusterObject resource, Supplier<List<PodView>> pods) {
-        return ofSpec(resource).or(() -> ofPods(AssignedFields.merge(resource), pods.get()));
+    /** Returns the condition. Gets the pods only if the spec does not decide it. */
+    public static Condition of(ClusterObject resource, Supplier<List<PodView>> pods) {
+        return ofSpec(resource).orElseGet(() -> ofPods(AssignedFields.merge(resource), pods.get()));
     }
 
     /** Returns the condition if the spec has a single point of failure. Does not parse the spec. */
     static Optional<Condition> ofSpec(ClusterObject resource) {
         ClusterObject merged = AssignedFields.merge(resource);
         if (merged.number("spec", "controlPlane", "replicas") == 1) {
-            return failing(SINGLE_REPLICA, "the API is unavailable if the node of the only replica fails" + REMEDY);
+            return Optional.of(failing(SINGLE_REPLICA, "the API is unavailable if the node of the only replica fails" + REMEDY));
         }
         return members(merged) == 1
-                ? failing(SINGLE_MEMBER, "the API is unavailable if the node of the only etcd member fails" + REMEDY)
+                ? Optional.of(failing(SINGLE_MEMBER, "the API is unavailable if the node of the only etcd member fails" + REMEDY))
                 : Optional.empty();
     }
 
@@ -41,14 +42,14 @@ public final class RedundancyCondition {
         return merged.number("spec", "dataStore", "etcd", "members");
     }
 
-    private static Optional<Condition> ofPods(ClusterObject merged, List<PodView> pods) {
+    private static Condition ofPods(ClusterObject merged, List<PodView> pods) {
         List<PodView> ready = pods.stream().filter(PodView::isReady).toList();
         Set<String> nodes = ready.stream()
                 .filter(PodView::isReplica)
                 .flatMap(pod -> pod.node().stream())
                 .collect(Collectors.toSet());
         if (nodes.isEmpty()) {
-            return Optional.empty();
+            return failing(NO_REPLICA, "no replica is ready. Remedy: see condition " + Condition.READY);
         }
         if (nodes.size() == 1) {
             return failing(
@@ -75,11 +76,11 @@ public final class RedundancyCondition {
         String message = members(merged) == 0
                 ? "the replicas are on several nodes; the shared datastore is not assessed"
                 : "the replicas and the etcd members are on several nodes";
-        return Optional.of(new Condition(Condition.HIGHLY_AVAILABLE, Condition.Status.TRUE, "Redundant", message));
+        return new Condition(Condition.HIGHLY_AVAILABLE, Condition.Status.TRUE, "Redundant", message);
     }
 
-    private static Optional<Condition> failing(String reason, String message) {
-        return Optional.of(new Condition(Condition.HIGHLY_AVAILABLE, Condition.Status.FALSE, reason, message));
+    private static Condition failing(String reason, String message) {
+        return new Condition(Condition.HIGHLY_AVAILABLE, Condition.Status.FALSE, reason, message);
     }
 
     /** Returns the stored condition if it was derived from the pods. */
@@ -89,8 +90,12 @@ public final class RedundancyCondition {
                 .filter(known -> !Set.of(SINGLE_REPLICA, SINGLE_MEMBER).contains(known.reason()));
     }
 
-    /** Returns whether the status says that all ready replicas are on one node; empty if it does not assess that. */
-    public static Optional<Boolean> reportsOneNode(ClusterObject resource) {
-        return storedOfPods(resource).map(known -> known.reason().equals(ONE_NODE));
+    /** Returns on how many nodes the status sees ready replicas: 0, 1, or 2 for several. Empty if it does not assess that. */
+    public static Optional<Integer> reportedNodes(ClusterObject resource) {
+        return storedOfPods(resource).map(known -> switch (known.reason()) {
+            case NO_REPLICA -> 0;
+            case ONE_NODE -> 1;
+            default -> 2;
+        });
     }
 }

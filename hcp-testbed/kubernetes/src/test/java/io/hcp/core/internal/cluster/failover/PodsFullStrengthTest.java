@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.failover;
 
+import io.hcp.core.internal.cluster.view.PodView;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -123,6 +124,19 @@ class PodsFullStrengthTest extends NodeLossFixture {
         world.machines().start("b");
         rest(Duration.ofMinutes(1));
 
+        assertThat(redundancy()).isEqualTo("Redundant");
+    }
+
+    @Test
+    void condition_noReplicaReady_isFalse() {
+        run(REDUNDANT);
+
+        world.breakPods(pod -> new PodView(pod).isReplica());
+        pass(Duration.ofMinutes(2));
+        assertThat(redundancy()).isEqualTo("NoReadyReplica");
+
+        world.breakPods(pod -> false);
+        rest(LONG);
         assertThat(redundancy()).isEqualTo("Redundant");
     }
 
