@@ -128,6 +128,18 @@ class DriftTest {
         assertThat(Drift.between(desired, managed(desired, "somebody", owned))).isEmpty();
     }
 
+    @Test
+    void between_fieldOfAContainerNotAppliedAnyMore_differs() {
+        Map<String, Object> env = Map.of("f:env", Map.of("k:{\"name\":\"GOGC\"}", Map.of("f:name", Map.of())));
+        Map<String, Object> owned = Map.of("f:spec", Map.of("f:containers", Map.of("k:{\"name\":\"a\"}", env)));
+        Map<String, Object> with =
+                Map.of("spec", Map.of("containers", List.of(container("a", "env", List.of(container("GOGC"))))));
+        Map<String, Object> without = Map.of("spec", Map.of("containers", List.of(container("a"))));
+
+        assertThat(Drift.between(without, managed(with, "hcp", owned))).containsExactly("spec.containers[a].env");
+        assertThat(Drift.between(with, managed(with, "hcp", owned))).isEmpty();
+    }
+
     private static Map<String, Object> managed(Map<String, Object> object, String manager, Map<String, Object> owned) {
         Map<String, Object> entry = Map.of("manager", manager, "operation", "Apply", "fieldsV1", owned);
         Map<String, Object> live = new HashMap<>(object);

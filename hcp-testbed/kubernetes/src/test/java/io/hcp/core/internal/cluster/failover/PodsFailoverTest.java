@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.failover;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -165,6 +166,40 @@ class PodsFailoverTest extends NodeLossFixture {
 
         assertThat(serving("single")).containsExactly(node);
         assertThat(serving("acme")).doesNotContain(node);
+    }
+
+    @Test
+    void lastReplica_othersWithdrawnAtTheSameMoment_isPutBack() {
+        run(REDUNDANT);
+        WatchedPod replica = pods("acme")
+                .filter(pod -> pod.isReplica() && isOn(pod.object(), "b"))
+                .map(WatchedPod::of)
+                .findFirst()
+                .orElseThrow();
+        world.machines().lose("b");
+        // The handshake with another replica is the last request before the write.
+        operator.cluster.podNetwork().cutOffFrom(probed -> {
+            Stream.of("a", "c").forEach(this::withdrawAsOtherProcess);
+            return false;
+        });
+
+        assertThat(new ReplicaWithdrawal(operator.cluster, operator.cluster.time()).attempt(replica))
+                .isEqualTo(ReplicaWithdrawal.Outcome.DONE);
+
+        assertThat(world.machines().statusWrites())
+                .filteredOn(write -> isOn(write.pod(), "b"))
+                .extracting(write -> new PodView(write.pod()).isReady())
+                .containsExactly(false, true);
+        assertThat(serving("acme")).containsExactly("b");
+    }
+
+    private void withdrawAsOtherProcess(String node) {
+        world.machines().lose(node);
+        pods("acme")
+                .filter(pod -> pod.isReplica() && isOn(pod.object(), node))
+                .forEach(pod -> world.open()
+                        .objects()
+                        .replacePodStatus(pod.markedUnready("NodeSilent", "", world.time().instant())));
     }
 
     @Test
