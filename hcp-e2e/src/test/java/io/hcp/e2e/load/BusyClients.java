@@ -1,5 +1,6 @@
 package io.hcp.e2e.load;
 
+import io.hcp.e2e.support.pods.Screen;
 import static org.awaitility.Awaitility.await;
 
 import io.netty.channel.EventLoopGroup;
@@ -54,23 +55,23 @@ public final class BusyClients implements AutoCloseable {
     public void watched() {
         String collection = newCollection();
         send(1, i -> creation(collection, "first"));
-        AtomicInteger events = new AtomicInteger();
-        List<LongLivedClient> watchers = connect(CLIENTS);
-        List<CompletableFuture<Void>> streams = IntStream.range(0, WATCHERS)
-                .mapToObj(i -> watchers.get(i % CLIENTS)
-                        .send(
-                                Request.get(collection + "?watch=true&labelSelector=busy"),
-                                line -> events.incrementAndGet()))
+        List<LongLivedClient> connections = connect(CLIENTS);
+        List<CountingWatch> watches = IntStream.range(0, WATCHERS)
+                .mapToObj(i -> new CountingWatch(connections.get(i % CLIENTS), collection + "?labelSelector=busy"))
                 .toList();
-        awaitEvents(events, 1);
+        watches.forEach(CountingWatch::start);
+        awaitEvents(watches, 1);
         create(collection, WATCHED_OBJECTS);
-        awaitEvents(events, 1 + WATCHED_OBJECTS);
-        streams.forEach(stream -> stream.cancel(false));
-        watchers.forEach(LongLivedClient::reconnect);
+        awaitEvents(watches, 1 + WATCHED_OBJECTS);
+        watches.forEach(CountingWatch::close);
+        connections.forEach(LongLivedClient::reconnect);
+        Screen.tell("watches were resumed " + watches.stream().mapToInt(CountingWatch::resumptions).sum() + " times");
     }
 
-    private static void awaitEvents(AtomicInteger events, int each) {
-        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> events.get() == WATCHERS * each);
+    private static void awaitEvents(List<CountingWatch> watches, int each) {
+        await().atMost(TIMEOUT)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> watches.stream().allMatch(watch -> watch.events() == each));
     }
 
     private String newCollection() {
