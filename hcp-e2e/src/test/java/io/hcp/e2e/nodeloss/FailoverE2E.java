@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
         name = "failover",
         method =
                 "With `highAvailability` and two operator replicas, injects each fault three times under 8 requests a second on new connections"
-                        + " and 8 on long-lived ones. Half are writes, and a request fails after 3 s. The figures give the start of the last failed request")
+                        + " and 8 on long-lived ones. Half are writes, and a request fails after 3 s. A run starts when the tenant is back at full strength and its etcd members have reconnected. The figures give the start of the last failed request")
 class FailoverE2E {
 
     private static final int RUNS = Integer.getInteger("hcp.runs", 3);
