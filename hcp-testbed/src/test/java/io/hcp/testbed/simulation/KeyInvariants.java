@@ -116,11 +116,24 @@ final class KeyInvariants {
                 .filter(rotation -> rotation.text("stage").equals(Optional.of("Done"))
                         && rotation.number("number") > finishedRotations)
                 .ifPresent(rotation -> {
+                    requireSameTokenKeys(replicas);
                     finishedRotations = (int) rotation.number("number");
                     seen.stream().filter(key -> !trusted.contains(key)).forEach(withdrawn::add);
                     trace.occurred("rotation done");
                 });
         seen.addAll(trusted);
+    }
+
+    /** Counts every replica whose pod exists, also one that is out of its Service or terminating on a lost node. */
+    private void requireSameTokenKeys(List<ClusterObject> replicas) {
+        Violation.require(
+                replicas.stream()
+                                .flatMap(pod -> world.apiServers().file(pod, "pki/sa.pub").stream())
+                                .distinct()
+                                .count()
+                        == 1,
+                "a rotation ended while a replica may still run with the old keys",
+                replicas::size);
     }
 
     private static Set<String> pems(Stream<String> files) {

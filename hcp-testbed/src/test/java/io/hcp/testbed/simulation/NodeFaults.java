@@ -1,5 +1,9 @@
 package io.hcp.testbed.simulation;
 
+import java.util.LinkedHashMap;
+import java.util.HashSet;
+import java.util.HashMap;
+import java.util.Map;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.fake.UnderMachines;
@@ -25,10 +29,19 @@ final class NodeFaults {
     /** The nodes that were silent for some process at some time. */
     private final Set<String> everSilent = new TreeSet<>();
 
+    /** The processes that must not fail over, with the reason. They were impaired before any node went silent. */
+    private final Map<SimulatedProcess, String> impaired = new LinkedHashMap<>();
+
+    /** The labels of each pod when it was first seen, by uid. */
+    private final Map<String, Map<String, Object>> labels = new HashMap<>();
+
+    private final List<SimulatedProcess> processes;
+    private boolean withoutOperator;
     private int added;
     private int checked;
 
-    NodeFaults(UnderWorld world, Trace trace, History history) {
+    NodeFaults(UnderWorld world, Trace trace, History history, List<SimulatedProcess> processes) {
+        this.processes = processes;
         this.world = world;
         this.trace = trace;
         while (history.has(History.Action.NODE_FAULT) && nodes.size() < 4) {
@@ -47,9 +60,15 @@ final class NodeFaults {
             heal();
             return "all nodes return";
         }
+        if (everSilent.isEmpty() && choice.nextBoolean()) {
+            return impair(choice, process, node);
+        }
         everSilent.add(node);
         switch (choice.nextInt(5)) {
             case 0 -> {
+                if (impaired.containsKey(process)) {
+                    return Actions.NOTHING;
+                }
                 process.cutOffFrom(node);
                 return "a process no longer reaches " + node;
             }
@@ -80,6 +99,39 @@ final class NodeFaults {
         }
     }
 
+    private String impair(Random choice, SimulatedProcess process, String node) {
+        switch (choice.nextInt(3)) {
+            case 0 -> {
+                process.isolateOn(node);
+                impaired.put(process, "is cut off");
+                everSilent.addAll(nodes);
+                return occurred("operator cut off") + " on " + node;
+            }
+            case 1 -> {
+                process.overload();
+                impaired.put(process, "is overloaded");
+                lose(node);
+                return occurred("operator overloaded") + ", and " + node + " is lost";
+            }
+            default -> {
+                processes.forEach(SimulatedProcess::kill);
+                withoutOperator = true;
+                lose(node);
+                return occurred("operator absent") + ", and " + node + " is lost";
+            }
+        }
+    }
+
+    private String occurred(String event) {
+        trace.occurred(event);
+        return event;
+    }
+
+    /** Whether dead processes must not be restarted. That lasts until the nodes return. */
+    boolean isWithoutOperator() {
+        return withoutOperator;
+    }
+
     private void lose(String node) {
         lost.add(node);
         everSilent.add(node);
@@ -93,10 +145,22 @@ final class NodeFaults {
         add();
     }
 
+    /** Brings the nodes back. No process runs meanwhile, so their replicas must return without an operator. */
     void heal() {
         lost.forEach(world.machines()::start);
+        pods().filter(pod -> pod.isActive() && pod.node().filter(lost::contains).isPresent())
+                .forEach(pod -> Violation.require(
+                        pod.object().objects("status", "conditions").stream()
+                                .noneMatch(condition -> "NodeSilent".equals(condition.get("reason"))),
+                        "a replica stays withdrawn although its node is back",
+                        pod::name));
+        withoutOperator = false;
         lost.clear();
         lostTogether.clear();
+    }
+
+    void forgetImpairments() {
+        impaired.clear();
     }
 
     private Stream<PodView> pods() {
@@ -104,18 +168,28 @@ final class NodeFaults {
     }
 
     void check() {
-        List<UnderMachines.StatusWrite> writes =
-                nodes.isEmpty() ? List.of() : world.machines().statusWrites();
+        if (everSilent.isEmpty() && world.machines().statusWrites().isEmpty()) {
+            return;
+        }
+        pods().forEach(this::requireSameLabels);
+        List<UnderMachines.StatusWrite> writes = world.machines().statusWrites();
         writes.subList(checked, writes.size()).stream()
                 .filter(write -> !new PodView(write.pod()).isReady())
                 .forEach(this::check);
         checked = writes.size();
     }
 
+    private void requireSameLabels(PodView pod) {
+        Map<String, Object> now = pod.object().object("metadata", "labels");
+        Violation.require(labels.computeIfAbsent(pod.uid(), any -> now).equals(now), "a pod was relabelled", pod::name);
+    }
+
     private void check(UnderMachines.StatusWrite write) {
         trace.occurred("replica withdrawn");
         PodView pod = new PodView(write.pod());
         String node = pod.node().orElseThrow();
+        impaired.forEach((process, reason) ->
+                Violation.require(!process.wrote(write), "a replica was withdrawn by a process that " + reason, pod::name));
         Violation.require(
                 pod.isReplica() && everSilent.contains(node), "a pod on a node that answers was withdrawn", pod::name);
         Violation.require(

@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import io.hcp.testbed.fake.UnderMachines;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAuth;
@@ -148,8 +149,22 @@ final class SimulatedProcess {
         cluster.podNetwork().cutOffFrom(pod -> new PodView(pod).node().equals(Optional.of(node)));
     }
 
+    /** Leaves this process only the pods of its own node. */
+    void isolateOn(String node) {
+        cluster.podNetwork().cutOffFrom(pod -> !new PodView(pod).node().equals(Optional.of(node)));
+    }
+
+    void overload() {
+        cluster.setBusy(true);
+    }
+
+    boolean wrote(UnderMachines.StatusWrite write) {
+        return write.writer().equals(cluster);
+    }
+
     void heal() {
         cluster.podNetwork().cutOffFrom(pod -> false);
+        cluster.setBusy(false);
         faults.clear();
         untilSuspension = -1;
         setClockAhead(Duration.ZERO);

@@ -66,7 +66,7 @@ public final class Simulation {
     private Simulation(History history, SnapshotFiles snapshots) {
         this.history = history;
         this.snapshots = snapshots;
-        this.nodes = new NodeFaults(world, trace, history);
+        this.nodes = new NodeFaults(world, trace, history, processes);
         this.random = new Random(history.seed());
         this.scheduler = new Scheduler(world.time(), random);
     }
@@ -119,8 +119,9 @@ public final class Simulation {
             pass(Duration.ofMillis(step.millis()), model, backUp);
         }
         pass(BETWEEN_REMEDIES, model);
-        processes.forEach(SimulatedProcess::heal);
         nodes.heal();
+        nodes.forgetImpairments();
+        processes.forEach(SimulatedProcess::heal);
         world.pods().lackImages(image -> false);
         world.breakPods(pod -> false);
         converge(model, actions);
@@ -183,7 +184,7 @@ public final class Simulation {
             model.check();
             nodes.check();
             afterEachTurn.run();
-            processes.replaceAll(process -> process.isDead() ? start() : process);
+            processes.replaceAll(process -> process.isDead() && !nodes.isWithoutOperator() ? start() : process);
             return false;
         });
     }

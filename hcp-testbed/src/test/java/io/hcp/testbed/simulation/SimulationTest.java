@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -32,15 +33,14 @@ class SimulationTest {
                 .isEmpty();
     }
 
-    /** Without a withdrawal, the invariants of the failover are never evaluated. */
-    @Test
-    void histories_withNodeFaults_withdrawAReplica() {
-        boolean withdrawn = LongStream.rangeClosed(1, HISTORIES)
-                .mapToObj(History::random)
-                .filter(history -> history.has(History.Action.NODE_FAULT))
-                .anyMatch(history -> Simulation.run(history).trace().counts().containsKey("replica withdrawn"));
+    /** Without these events, the invariants of the failover are never evaluated. */
+    @ParameterizedTest
+    @CsvSource({"5, replica withdrawn", "35, operator overloaded", "200, operator absent", "225, operator cut off"})
+    void history_withNodeFaults_reachesTheEventAndKeepsTheInvariants(long seed, String event) {
+        Simulation.Result result = Simulation.run(History.random(seed));
 
-        assertThat(withdrawn).isTrue();
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.trace().counts()).containsKey(event);
     }
 
     @Test

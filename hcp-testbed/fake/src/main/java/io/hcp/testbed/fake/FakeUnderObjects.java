@@ -155,7 +155,7 @@ final class FakeUnderObjects implements ClusterObjects {
         return ask(
                 "replaceStatus",
                 pod.kind(),
-                () -> cluster.read(() -> world.machines().writeStatus(pod)));
+                () -> cluster.read(() -> world.machines().writeStatus(cluster, pod)));
     }
 
     @Override
@@ -208,6 +208,9 @@ final class FakeUnderObjects implements ClusterObjects {
 
     @Override
     public void end(Lease lease, ClusterObject pod, Duration grace) {
+        if (grace.toSeconds() < 1) {
+            throw new IllegalArgumentException("pod " + pod.name() + " is force-deleted, although it may still run");
+        }
         Optional<ClusterObject> unused = delete(lease, pod);
     }
 

@@ -37,7 +37,7 @@ public final class UnderMachines {
     private final List<StatusWrite> statusWrites = new ArrayList<>();
 
     /** A write of a pod's status by the library, with all pods as they were before it. */
-    public record StatusWrite(Instant at, ClusterObject pod, List<ClusterObject> podsBefore) {}
+    public record StatusWrite(FakeUnderCluster writer, ClusterObject pod, List<ClusterObject> podsBefore) {}
 
     UnderMachines(UnderWorld world) {
         this.world = world;
@@ -73,11 +73,11 @@ public final class UnderMachines {
         }
     }
 
-    ClusterObject writeStatus(ClusterObject pod) {
+    ClusterObject writeStatus(FakeUnderCluster writer, ClusterObject pod) {
         synchronized (world) {
             List<ClusterObject> before = world.list(Kind.POD, Map.of());
             ClusterObject stored = world.api().replace(pod, true);
-            statusWrites.add(new StatusWrite(now(), stored, before));
+            statusWrites.add(new StatusWrite(writer, stored, before));
             return stored;
         }
     }
