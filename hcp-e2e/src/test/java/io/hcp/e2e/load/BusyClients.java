@@ -1,8 +1,8 @@
 package io.hcp.e2e.load;
 
-import io.hcp.e2e.support.pods.Screen;
 import static org.awaitility.Awaitility.await;
 
+import io.hcp.e2e.support.pods.Screen;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -65,7 +65,8 @@ public final class BusyClients implements AutoCloseable {
         awaitEvents(watches, 1 + WATCHED_OBJECTS);
         watches.forEach(CountingWatch::close);
         connections.forEach(LongLivedClient::reconnect);
-        Screen.tell("watches were resumed " + watches.stream().mapToInt(CountingWatch::resumptions).sum() + " times");
+        Screen.tell("watches were resumed "
+                + watches.stream().mapToInt(CountingWatch::resumptions).sum() + " times");
     }
 
     private static void awaitEvents(List<CountingWatch> watches, int each) {

@@ -1,15 +1,14 @@
 package io.hcp.testbed.simulation;
 
-import java.util.LinkedHashMap;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Map;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.fake.UnderMachines;
 import io.hcp.testbed.fake.UnderWorld;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -188,8 +187,8 @@ final class NodeFaults {
         trace.occurred("replica withdrawn");
         PodView pod = new PodView(write.pod());
         String node = pod.node().orElseThrow();
-        impaired.forEach((process, reason) ->
-                Violation.require(!process.wrote(write), "a replica was withdrawn by a process that " + reason, pod::name));
+        impaired.forEach((process, reason) -> Violation.require(
+                !process.wrote(write), "a replica was withdrawn by a process that " + reason, pod::name));
         Violation.require(
                 pod.isReplica() && everSilent.contains(node), "a pod on a node that answers was withdrawn", pod::name);
         Violation.require(

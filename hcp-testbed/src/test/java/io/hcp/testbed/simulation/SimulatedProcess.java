@@ -1,6 +1,5 @@
 package io.hcp.testbed.simulation;
 
-import io.hcp.testbed.fake.UnderMachines;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAuth;
@@ -24,6 +23,7 @@ import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
 import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.UnderMachines;
 import io.hcp.testbed.fake.UnderWorld;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

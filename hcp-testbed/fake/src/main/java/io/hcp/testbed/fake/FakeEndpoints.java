@@ -55,7 +55,8 @@ final class FakeEndpoints implements Endpoints {
         cluster.podNetwork().countHandshake();
         return world().list(Kind.POD, Map.of()).stream()
                 .filter(pod -> new PodView(pod).address().equals(Optional.of(podAddress)))
-                .filter(pod -> !world().machines().isOnLostNode(pod) && cluster.podNetwork().reaches(pod))
+                .filter(pod -> !world().machines().isOnLostNode(pod)
+                        && cluster.podNetwork().reaches(pod))
                 .map(pod -> world().isBroken(pod) ? Handshake.REFUSED : Handshake.COMPLETED)
                 .findFirst()
                 .orElse(Handshake.SILENT);

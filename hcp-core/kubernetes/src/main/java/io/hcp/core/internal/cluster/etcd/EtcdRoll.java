@@ -70,7 +70,10 @@ public record EtcdRoll(
      */
     private void requireClaim(PodView member) {
         String name = workloads.names().claim(member.name());
-        if (workloads.claimOf(member.name()).filter(claim -> !claim.isDeleting()).isEmpty()) {
+        if (workloads
+                .claimOf(member.name())
+                .filter(claim -> !claim.isDeleting())
+                .isEmpty()) {
             throw VolumeClaims.deleted(workloads.names().tenant(), List.of(name))
                     .asException();
         }

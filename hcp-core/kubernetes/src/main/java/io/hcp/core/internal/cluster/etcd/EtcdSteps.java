@@ -103,7 +103,9 @@ public record EtcdSteps(
                     if (!stranded.isStranded(member)) {
                         throw context.changedMeanwhile();
                     }
-                    workloads.claimOf(member).ifPresent(claim -> workloads.objects().delete(context.lease(), claim));
+                    workloads
+                            .claimOf(member)
+                            .ifPresent(claim -> workloads.objects().delete(context.lease(), claim));
                     workloads.pod(member).ifPresent(pod -> workloads.objects().delete(context.lease(), pod.object()));
                     return workloads.awaitPod(
                                     member, SCHEDULING, pod -> pod.node().isPresent())

@@ -18,8 +18,6 @@ import io.hcp.core.internal.cluster.view.VolumeView;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Finds an etcd member that cannot start again, because its volume is tied to a node that was deleted or is tainted

@@ -1,8 +1,8 @@
 package io.hcp.core.internal.cluster.failover;
 
-import java.util.stream.Stream;
 import io.hcp.core.internal.cluster.view.PodView;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The few fields of a tenant's pod that are kept in memory. */
 record WatchedPod(String name, String uid, String tenant, Role role, Optional<String> node, Optional<String> address) {

@@ -82,6 +82,7 @@ public record TenantWorkloads(TenantNames names, ClusterObjects objects) {
                 .filter(claim -> names.isClaim(claim.name()))
                 .toList();
     }
+
     public Optional<ClusterObject> claimOf(String member) {
         return claims().stream()
                 .filter(claim -> claim.name().equals(names.claim(member)))

@@ -31,10 +31,12 @@ public final class RedundancyCondition {
     static Optional<Condition> ofSpec(ClusterObject resource) {
         ClusterObject merged = AssignedFields.merge(resource);
         if (merged.number("spec", "controlPlane", "replicas") == 1) {
-            return Optional.of(failing(SINGLE_REPLICA, "the API is unavailable if the node of the only replica fails" + REMEDY));
+            return Optional.of(
+                    failing(SINGLE_REPLICA, "the API is unavailable if the node of the only replica fails" + REMEDY));
         }
         return members(merged) == 1
-                ? Optional.of(failing(SINGLE_MEMBER, "the API is unavailable if the node of the only etcd member fails" + REMEDY))
+                ? Optional.of(failing(
+                        SINGLE_MEMBER, "the API is unavailable if the node of the only etcd member fails" + REMEDY))
                 : Optional.empty();
     }
 

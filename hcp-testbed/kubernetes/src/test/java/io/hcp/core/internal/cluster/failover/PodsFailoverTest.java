@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.failover;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class PodsFailoverTest extends NodeLossFixture {
@@ -123,7 +123,9 @@ class PodsFailoverTest extends NodeLossFixture {
     void operatorCutOff_withReplicasOnOnlyTwoNodes_changesNothing() {
         run(ACME);
 
-        operator.cluster.podNetwork().cutOffFrom(pod -> !isOn(pod, serving("acme").get(0)));
+        operator.cluster
+                .podNetwork()
+                .cutOffFrom(pod -> !isOn(pod, serving("acme").get(0)));
         pass(Duration.ofMinutes(1));
 
         assertThat(world.machines().statusWrites()).isEmpty();
@@ -199,7 +201,8 @@ class PodsFailoverTest extends NodeLossFixture {
                 .filter(pod -> pod.isReplica() && isOn(pod.object(), node))
                 .forEach(pod -> world.open()
                         .objects()
-                        .replacePodStatus(pod.markedUnready("NodeSilent", "", world.time().instant())));
+                        .replacePodStatus(
+                                pod.markedUnready("NodeSilent", "", world.time().instant())));
     }
 
     @Test

@@ -1,8 +1,7 @@
 package io.hcp.core.internal.cluster.failover;
 
-import io.hcp.core.internal.cluster.view.PodView;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.hcp.api.etcd.KeyRange;
@@ -10,6 +9,7 @@ import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.view.PodView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -24,7 +24,10 @@ public final class EnvironmentRules {
 
     /** Go's runtime ends the process for a malformed GOMEMLIMIT, and silently ignores the other two. */
     private static final Map<String, Format> FORMATS = Map.of(
-            "GOMEMLIMIT", new Format("off|\\d{1,18}B?|\\d{1,15}KiB|\\d{1,12}MiB|\\d{1,9}GiB|\\d{1,6}TiB", "use a whole number with B, KiB, MiB, GiB or TiB, such as 1GiB, or off"),
+            "GOMEMLIMIT",
+                    new Format(
+                            "off|\\d{1,18}B?|\\d{1,15}KiB|\\d{1,12}MiB|\\d{1,9}GiB|\\d{1,6}TiB",
+                            "use a whole number with B, KiB, MiB, GiB or TiB, such as 1GiB, or off"),
             "GOGC", new Format("off|\\d{1,9}", "use a percentage without a unit, such as 200, or off"),
             "GOMAXPROCS", new Format("[1-9]\\d{0,8}", "use a whole number of at least 1"));
 
@@ -61,13 +64,16 @@ public final class EnvironmentRules {
                 problems.add(
                         "VariableManaged", path, name, "leave it out, and set flags in " + component + ".extraArgs");
             } else if (component.equals(KINE) && name.startsWith("PG")) {
-                problems.add("VariableManaged", path, name, "leave it out: the DataStore has kine's connection settings");
+                problems.add(
+                        "VariableManaged", path, name, "leave it out: the DataStore has kine's connection settings");
             } else if (MANAGED.matcher(name).matches()) {
                 problems.add("VariableManaged", path, name, "leave it out: hcp depends on this variable");
             } else if (value.contains("\0")) {
                 problems.add("VariableValueInvalid", path, name, "use a value without NUL characters");
-            } else if (FORMATS.containsKey(name) && !value.matches(FORMATS.get(name).regex())) {
-                problems.add("VariableValueInvalid", path, value, FORMATS.get(name).remedy());
+            } else if (FORMATS.containsKey(name)
+                    && !value.matches(FORMATS.get(name).regex())) {
+                problems.add(
+                        "VariableValueInvalid", path, value, FORMATS.get(name).remedy());
             }
         });
     }
