@@ -35,7 +35,7 @@ class SimulationTest {
 
     /** Without these events, the invariants of the failover are never evaluated. */
     @ParameterizedTest
-    @CsvSource({"5, replica withdrawn", "35, operator overloaded", "200, operator absent", "225, operator cut off"})
+    @CsvSource({"5, replica withdrawn", "235, operator overloaded", "200, operator absent", "225, operator cut off"})
     void history_withNodeFaults_reachesTheEventAndKeepsTheInvariants(long seed, String event) {
         Simulation.Result result = Simulation.run(History.random(seed));
 

@@ -182,12 +182,10 @@ public final class FakeUnderCluster implements UnderCluster {
     Optional<ClusterObject> processLease() {
         Instant end = Optional.ofNullable(gone).orElseGet(world.time()::instant);
         String version = FakeUnderLease.version(opened, end);
-        ClusterObject lease = processLease;
-        if (!lease.resourceVersion().equals(Optional.of(version))) {
-            lease = lease.with(version, "metadata", "resourceVersion");
-            processLease = lease;
+        if (!processLease.resourceVersion().equals(Optional.of(version))) {
+            processLease = processLease.with(version, "metadata", "resourceVersion");
         }
-        return closed ? Optional.empty() : Optional.of(lease);
+        return closed ? Optional.empty() : Optional.of(processLease);
     }
 
     /**
