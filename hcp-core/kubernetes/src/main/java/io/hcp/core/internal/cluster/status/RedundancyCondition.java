@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.status;
 
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.AssignedFields;
@@ -51,7 +52,7 @@ public final class RedundancyCondition {
                 .flatMap(pod -> pod.node().stream())
                 .collect(Collectors.toSet());
         if (nodes.isEmpty()) {
-            return failing(NO_REPLICA, "no replica is ready. Remedy: see condition " + Condition.READY);
+            return failing(NO_REPLICA, "no replica is ready. Remedy: run kubectl describe pods -l " + ObjectMetadata.TENANT_LABEL + "=" + merged.name());
         }
         if (nodes.size() == 1) {
             return failing(
