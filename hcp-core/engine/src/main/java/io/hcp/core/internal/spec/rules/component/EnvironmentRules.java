@@ -22,13 +22,13 @@ public final class EnvironmentRules {
     /** etcd and kine read their flags from these variables. */
     private static final Map<String, String> FLAG_PREFIXES = Map.of(ETCD, "ETCD_", KINE, "KINE_");
 
-    /** Go's runtime ends the process for a malformed GOMEMLIMIT, and silently ignores the other two. */
+    /** Go's runtime ends the process for a malformed GOMEMLIMIT, and silently ignores the other two. An empty value means its default. */
     private static final Map<String, Format> FORMATS = Map.of(
             "GOMEMLIMIT",
                     new Format(
-                            "off|\\d{1,18}B?|\\d{1,15}KiB|\\d{1,12}MiB|\\d{1,9}GiB|\\d{1,6}TiB",
+                            "off|(\\d{1,18}|[1-8]\\d{18}|9223372036854775807)B?|\\d{1,15}KiB|\\d{1,12}MiB|\\d{1,9}GiB|\\d{1,6}TiB",
                             "use a whole number with B, KiB, MiB, GiB or TiB, such as 1GiB, or off"),
-            "GOGC", new Format("off|\\d{1,9}", "use a percentage without a unit, such as 200, or off"),
+            "GOGC", new Format("off|-?\\d{1,9}", "use a percentage without a unit, such as 200, or off"),
             "GOMAXPROCS", new Format("[1-9]\\d{0,8}", "use a whole number of at least 1"));
 
     /** The pod template or its probes depend on these variables. */
@@ -70,7 +70,7 @@ public final class EnvironmentRules {
                 problems.add("VariableManaged", path, name, "leave it out: hcp depends on this variable");
             } else if (value.contains("\0")) {
                 problems.add("VariableValueInvalid", path, name, "use a value without NUL characters");
-            } else if (FORMATS.containsKey(name)
+            } else if (FORMATS.containsKey(name) && !value.isEmpty()
                     && !value.matches(FORMATS.get(name).regex())) {
                 problems.add(
                         "VariableValueInvalid", path, value, FORMATS.get(name).remedy());
