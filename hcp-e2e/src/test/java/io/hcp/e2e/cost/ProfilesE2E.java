@@ -56,7 +56,7 @@ class ProfilesE2E {
     private final Map<String, TenantAccess> access = new LinkedHashMap<>();
 
     /** The wall-clock and CPU seconds of each run of one workload on one tenant. */
-    private record Runs(List<Double> seconds, List<Double> cpu) {}
+    private record Runs(List<Double> seconds, List<Double> cpu, List<Double> clientCpu) {}
 
     @Test
     void profiles_comparedWithDefaults(TestReporter reporter) {
@@ -69,8 +69,9 @@ class ProfilesE2E {
             workloads.restart(TENANTS.subList(0, 2));
             workloads.restart(TENANTS.subList(2, 4));
             idle(reporter);
-            busy(reporter);
+            List<String> flapped = busy(reporter);
             rollout(tenants.hcp(), reporter);
+            assertThat(flapped).noneMatch(pod -> pod.startsWith("standard") || pod.startsWith("large"));
         }
     }
 
@@ -106,12 +107,14 @@ class ProfilesE2E {
                                 .collect(Collectors.joining(", ")));
     }
 
-    private void busy(TestReporter reporter) {
+    /** Returns the pods that became unready. */
+    private List<String> busy(TestReporter reporter) {
         Map<String, BusyClients> clients = new LinkedHashMap<>();
         access.forEach((name, tenant) -> clients.put(name, new BusyClients(tenant)));
         try {
             List<String> readiness = readiness();
-            Objects.requireNonNull(clients.get("compact")).watched(); // warms up this JVM
+            clients.values().forEach(BusyClients::mixed); // Otherwise the baseline's first run would warm up this JVM.
+            Objects.requireNonNull(clients.get("compact")).watched();
             compare("mixed", clients, BusyClients::mixed, reporter);
             compare("watched", clients, BusyClients::watched, reporter);
             List<String> flapped = new ArrayList<>(readiness());
@@ -124,7 +127,7 @@ class ProfilesE2E {
                                     : flapped.stream()
                                             .map(pod -> pod.split(" ", -1)[0])
                                             .toList()));
-            assertThat(flapped).noneMatch(pod -> pod.startsWith("standard") || pod.startsWith("large"));
+            return flapped;
         } finally {
             clients.values().forEach(BusyClients::close);
         }
@@ -142,7 +145,7 @@ class ProfilesE2E {
     private static void compare(
             String workload, Map<String, BusyClients> clients, Consumer<BusyClients> work, TestReporter reporter) {
         Map<String, Runs> all = new LinkedHashMap<>();
-        TENANTS.forEach(name -> all.put(name, new Runs(new ArrayList<>(), new ArrayList<>())));
+        TENANTS.forEach(name -> all.put(name, new Runs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>())));
         for (int run = 0; run < RUNS; run++) {
             List<String> order = new ArrayList<>(TENANTS);
             Collections.rotate(order, run);
@@ -156,12 +159,12 @@ class ProfilesE2E {
                 reporter,
                 String.format(
                                 Locale.ROOT,
-                                "%s: kubeadm took %.1f to %.1f s and %.1f to %.1f s of CPU; ",
+                                "%s: kubeadm took %.1f to %.1f s and %.1f to %.1f s of CPU, and its clients %.1f s; ",
                                 workload,
                                 Collections.min(base.seconds()),
                                 Collections.max(base.seconds()),
                                 Collections.min(base.cpu()),
-                                Collections.max(base.cpu()))
+                                Collections.max(base.cpu()), Ratio.median(base.clientCpu()))
                         + all.entrySet().stream()
                                 .skip(1)
                                 .map(tenant -> String.format(
@@ -198,6 +201,8 @@ class ProfilesE2E {
         work.run();
         double seconds = (System.nanoTime() - begun) / 1e9;
         double cpu = cpuSeconds(processes.values()) - cpuBefore;
+        double clientCpu = cpuSeconds(List.of(ProcessHandle.current().pid())) - clientBefore;
+        runs.clientCpu().add(clientCpu);
         runs.seconds().add(seconds);
         runs.cpu().add(cpu);
         tell(String.format(
@@ -206,7 +211,7 @@ class ProfilesE2E {
                 tenant,
                 seconds,
                 cpu,
-                cpuSeconds(List.of(ProcessHandle.current().pid())) - clientBefore));
+                clientCpu));
     }
 
     private static double cpuSeconds(Collection<Long> pids) {
@@ -234,6 +239,7 @@ class ProfilesE2E {
                     .until(() -> rolled.stream()
                             .allMatch(name -> workloads.pods(name).size() == 2));
             IdleCost.pass(Duration.ofSeconds(5));
+            await().atMost(LIMIT).until(() -> compact.areOpen() && standard.areOpen());
             Figure.publish(
                     reporter,
                     "in a rollout, of %d quiet watches %d listed again with compact, and %d with standard"

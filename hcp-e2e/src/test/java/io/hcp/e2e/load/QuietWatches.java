@@ -38,6 +38,10 @@ public final class QuietWatches implements AutoCloseable {
         }
     }
 
+    public boolean areOpen() {
+        return watches.stream().allMatch(ResumingWatch::isOpen);
+    }
+
     public int repeatedLists() {
         return lists.get() - COUNT;
     }

@@ -104,6 +104,10 @@ final class ResumingWatch {
         return listed;
     }
 
+    boolean isOpen() {
+        return !version.isEmpty() && !stream.isDone();
+    }
+
     int relists() {
         return relists.get();
     }
