@@ -164,7 +164,8 @@ class ProfilesE2E {
                                 Collections.min(base.seconds()),
                                 Collections.max(base.seconds()),
                                 Collections.min(base.cpu()),
-                                Collections.max(base.cpu()), Ratio.median(base.clientCpu()))
+                                Collections.max(base.cpu()),
+                                Ratio.median(base.clientCpu()))
                         + all.entrySet().stream()
                                 .skip(1)
                                 .map(tenant -> String.format(
@@ -206,12 +207,7 @@ class ProfilesE2E {
         runs.seconds().add(seconds);
         runs.cpu().add(cpu);
         tell(String.format(
-                Locale.ROOT,
-                "%-8s %5.1f s, %5.1f s of CPU; the clients used %.1f s",
-                tenant,
-                seconds,
-                cpu,
-                clientCpu));
+                Locale.ROOT, "%-8s %5.1f s, %5.1f s of CPU; the clients used %.1f s", tenant, seconds, cpu, clientCpu));
     }
 
     private static double cpuSeconds(Collection<Long> pids) {

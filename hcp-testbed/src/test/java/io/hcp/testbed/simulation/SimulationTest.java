@@ -43,6 +43,18 @@ class SimulationTest {
         assertThat(result.trace().counts()).containsKey(event);
     }
 
+    /** Both histories break an invariant if the rotation does not wait for terminating replicas. */
+    @ParameterizedTest
+    @CsvSource({"3, node-2 is lost", "7, are lost together"})
+    void rotation_whileANodeIsLost_keepsTheInvariants(int variant, String fault) {
+        Simulation.Result result = Simulation.run(
+                History.parse("1,SHARED,RETAIN,NODE_FAULT:%1$d:20000,ROTATE:%1$d:600000".formatted(variant)));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.story()).anyMatch(line -> line.contains(fault));
+        assertThat(result.trace().counts()).containsKey("rotation done");
+    }
+
     @Test
     void history_sameSeed_sendsTheSameRequestsAtTheSameTimes() {
         History history = History.random(2);

@@ -1,9 +1,9 @@
 package io.hcp.core.internal.cluster.status;
 
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.PodView;
 import java.util.List;
@@ -52,7 +52,10 @@ public final class RedundancyCondition {
                 .flatMap(pod -> pod.node().stream())
                 .collect(Collectors.toSet());
         if (nodes.isEmpty()) {
-            return failing(NO_REPLICA, "no replica is ready. Remedy: run kubectl describe pods -l " + ObjectMetadata.TENANT_LABEL + "=" + merged.name());
+            return failing(
+                    NO_REPLICA,
+                    "no replica is ready. Remedy: run kubectl describe pods -l " + ObjectMetadata.TENANT_LABEL + "="
+                            + merged.name());
         }
         if (nodes.size() == 1) {
             return failing(

@@ -70,7 +70,8 @@ public final class EnvironmentRules {
                 problems.add("VariableManaged", path, name, "leave it out: hcp depends on this variable");
             } else if (value.contains("\0")) {
                 problems.add("VariableValueInvalid", path, name, "use a value without NUL characters");
-            } else if (FORMATS.containsKey(name) && !value.isEmpty()
+            } else if (FORMATS.containsKey(name)
+                    && !value.isEmpty()
                     && !value.matches(FORMATS.get(name).regex())) {
                 problems.add(
                         "VariableValueInvalid", path, value, FORMATS.get(name).remedy());
