@@ -93,7 +93,7 @@ public record TenantHealthCheck(
                         status.condition(Condition.API_REACHABLE),
                         status.condition(Condition.KMS_AVAILABLE),
                         status.condition(Condition.RIGHT_SIZED),
-                        Optional.of(RedundancyCondition.of(tenant.object(), () -> pods)))
+                        RedundancyCondition.of(tenant.object(), () -> pods))
                 .flatMap(Optional::stream)
                 .toList();
     }

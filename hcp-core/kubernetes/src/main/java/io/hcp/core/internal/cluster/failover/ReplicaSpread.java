@@ -125,7 +125,7 @@ public record ReplicaSpread(
     /** Publishes the condition. Lists the pods only if the spec has no single point of failure. */
     public void publish(Lease lease) {
         resource.known()
-                .map(tenant -> RedundancyCondition.of(tenant.object(), workloads::pods))
+                .flatMap(tenant -> RedundancyCondition.of(tenant.object(), workloads::pods))
                 .ifPresent(condition -> status.setCondition(lease, condition));
     }
 }

@@ -23,9 +23,17 @@ public final class RedundancyCondition {
 
     private RedundancyCondition() {}
 
-    /** Returns the condition. Gets the pods only if the spec does not decide it. */
-    public static Condition of(ClusterObject resource, Supplier<List<PodView>> pods) {
-        return ofSpec(resource).orElseGet(() -> ofPods(AssignedFields.merge(resource), pods.get()));
+    /**
+     * Returns the condition; empty if a ready pod names no node, as on a fake cluster without nodes. Gets the pods only
+     * if the spec does not decide it.
+     */
+    public static Optional<Condition> of(ClusterObject resource, Supplier<List<PodView>> pods) {
+        return ofSpec(resource)
+                .or(() -> Optional.of(
+                                pods.get().stream().filter(PodView::isReady).toList())
+                        .filter(ready ->
+                                ready.stream().allMatch(pod -> pod.node().isPresent()))
+                        .map(ready -> ofReadyPods(AssignedFields.merge(resource), ready)));
     }
 
     /** Returns the condition if the spec has a single point of failure. Does not parse the spec. */
@@ -45,8 +53,7 @@ public final class RedundancyCondition {
         return merged.number("spec", "dataStore", "etcd", "members");
     }
 
-    private static Condition ofPods(ClusterObject merged, List<PodView> pods) {
-        List<PodView> ready = pods.stream().filter(PodView::isReady).toList();
+    private static Condition ofReadyPods(ClusterObject merged, List<PodView> ready) {
         Set<String> nodes = ready.stream()
                 .filter(PodView::isReplica)
                 .flatMap(pod -> pod.node().stream())
