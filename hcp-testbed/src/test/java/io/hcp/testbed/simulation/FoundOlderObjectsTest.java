@@ -109,4 +109,13 @@ class FoundOlderObjectsTest {
                                 "1602078,PASSWORDS,DELETE,LOSE_VOLUME:446:1000,REPLACE_SIGNER:8183:1000,KUBECTL_SNAPSHOT:2765:3000,KUBECTL_SNAPSHOT:8033:3000,RESTART_CONTAINER:7401:1000,CHANGE_FEATURE:7250:3000,OLDER_OBJECT:9404:300,CHANGE_FEATURE:456:8000"))
                 .contains("CHANGE_FEATURE kms", "UPDATE Deployment acme");
     }
+
+    @Test
+    @Tag("remedy")
+    void retainedTenant_claimDeletedBeforeItIsBack_isRestored() {
+        assertThat(
+                        run(
+                                "2200364,ONE_MEMBER,RETAIN,KUBECTL_DELETE_TENANT:3527:0,KUBECTL_APPLY:7328:3000,OLDER_OBJECT:2691:3000,KUBECTL_DELETE_CLAIM:8050:20000"))
+                .contains("StatefulSet acme-etcd from backup", "remedy: restore a snapshot");
+    }
 }

@@ -59,7 +59,7 @@ public record RestorePlanner(
                         .observer()
                         .observe(running, spec, provisioner.inspector().latest()));
         addSteps(plan, restoration, provisioner.planner());
-        return plan.build(PlanKind.RESTORE, blockers(plan, restoration.head()));
+        return plan.build(PlanKind.RESTORE, blockers(plan, stored, restoration.head()));
     }
     /**
      * Adds the steps of the restore. The control plane is stopped while the data is replaced, because its components
@@ -110,11 +110,11 @@ public record RestorePlanner(
      * Returns the failed preconditions of the restore. Missing keys or data are no problem, because the snapshot
      * provides them. Keys and data that exist must belong to this tenant and be undamaged.
      */
-    private List<Obstacle> blockers(ClusterPlanBuilder plan, SnapshotHead head) {
+    private List<Obstacle> blockers(ClusterPlanBuilder plan, StoredTenant stored, SnapshotHead head) {
         ObservedClusterTenant observed = plan.observed();
         ProvisioningBlockers common = new ProvisioningBlockers(plan);
         return common.fundamental()
-                .or(() -> retainedData(plan.spec(), observed))
+                .or(() -> retainedData(plan.spec(), observed).filter(any -> !cannotBeBroughtBack(stored, observed)))
                 .or(() -> observed.store()
                         .filter(part -> part.filled()
                                 && !part.own()
@@ -147,6 +147,11 @@ public record RestorePlanner(
                                                 .orElse(spec)
                                                 .kubernetesVersion())));
     }
+    /** Whether a retained tenant was applied again, but is blocked by a claim that is being deleted. A restore is the remedy for that. */
+    private static boolean cannotBeBroughtBack(StoredTenant stored, ObservedClusterTenant observed) {
+        return stored.resource().isPresent() && !observed.volumes().deleted().isEmpty();
+    }
+
     /**
      * Returns the spec of the restored tenant. A tenant that is restored under another name gets a new address, because
      * the original tenant may still be using the old address.
