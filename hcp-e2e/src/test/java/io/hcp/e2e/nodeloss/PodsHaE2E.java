@@ -121,6 +121,12 @@ class PodsHaE2E {
         collected.assertAll();
     }
 
+    /** A test that fails early leaves its node down, and all later tests would then wait for that node. */
+    @AfterEach
+    void startStoppedNodes() {
+        cluster.nodes().stream().filter(node -> !node.isRunning()).forEach(UnderNode::start);
+    }
+
     @AfterAll
     void end() {
         writes.close();
