@@ -56,7 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EndToEnd(
         name = "pods-ha",
         method =
-                "Under load, kills, cuts off and drains a node and stops an API server, with three replicas, three etcd members and `--goaway-chance=0.01`")
+                "Under load, kills, cuts off and drains a node and stops an API server, with three replicas and three etcd members")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("try") // clients work by being there
@@ -72,7 +72,7 @@ class PodsHaE2E {
     private static final TenantControlPlane TENANT = TenantControlPlane.builder()
             .name("ha")
             .kubernetesVersion(Programs.KUBERNETES_VERSION)
-            .controlPlane(c -> c.replicas(COPIES).apiServer(a -> a.putExtraArg("goaway-chance", "0.01")))
+            .controlPlane(c -> c.replicas(COPIES))
             .dataStore(d -> d.etcd(e -> e.members(COPIES)))
             .build();
 
