@@ -118,4 +118,14 @@ class FoundOlderObjectsTest {
                                 "2200364,ONE_MEMBER,RETAIN,KUBECTL_DELETE_TENANT:3527:0,KUBECTL_APPLY:7328:3000,OLDER_OBJECT:2691:3000,KUBECTL_DELETE_CLAIM:8050:20000"))
                 .contains("StatefulSet acme-etcd from backup", "remedy: restore a snapshot");
     }
+
+    @Test
+    @Tag("remedy")
+    void finalSnapshot_orphanedMemberHoldsTheDeletedClaim_isTakenFromThatMember() {
+        assertThat(
+                        run(
+                                "2300256,ONE_MEMBER,SNAPSHOT,KUBECTL_DELETE_TENANT:3731:0,APPLY:327:3000,CONTROL_ROTATION:6839:3000,REPLACE_SIGNER:6932:300,DATA_STORE_FROM_BACKUP:2356:1000,KUBECTL_APPLY:1579:20000,KUBECTL_DELETE_CLAIM:9779:20000,KUBECTL_DELETE_OBJECT:9559:0,ADOPTION:7880:8000,REPLACE_SIGNER:5616:300,KUBECTL_DELETE_OBJECT:395:1000,DELETE:1946:3000"))
+                .contains("StatefulSet acme-etcd")
+                .doesNotContain("remedy: retain instead");
+    }
 }

@@ -49,6 +49,9 @@ public record EtcdRevival(
             return;
         }
         Optional<ClusterObject> present = workloads.etcd().map(StatefulSetView::object);
+        if (present.isEmpty() && orphanHoldsDeletedClaim()) {
+            return;
+        }
         Optional<ClusterObject> running =
                 present.filter(set -> !set.isDeleting() && new StatefulSetView(set).replicas() > 0);
         if (running.isEmpty()) {
@@ -60,6 +63,20 @@ public record EtcdRevival(
             awaitQuorum(running.get(), tenant);
         }
     }
+    /**
+     * Whether a ready member has outlived its StatefulSet, and is all that keeps its deleted claim. The data must then
+     * be read from the running members, because no new pod can mount that claim.
+     */
+    private boolean orphanHoldsDeletedClaim() {
+        return workloads.members().stream()
+                .filter(pod -> pod.isReady()
+                        && pod.object().objects("metadata", "ownerReferences").isEmpty())
+                .anyMatch(pod -> workloads
+                        .claimOf(pod.name())
+                        .filter(ClusterObject::isDeleting)
+                        .isPresent());
+    }
+
     /**
      * Creates the etcd StatefulSet without an owner, so that the garbage collector does not delete it again. Later
      * steps delete it by label.
