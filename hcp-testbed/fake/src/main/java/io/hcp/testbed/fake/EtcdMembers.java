@@ -23,6 +23,7 @@ final class EtcdMembers {
     private long quota = 2L << 30;
     private long lastId;
     private long leader;
+    private int lostLeaders;
     private long term = 1;
 
     /** The state of one etcd member: whether it is running, and the size of its database file in bytes. */
@@ -172,7 +173,12 @@ final class EtcdMembers {
                         .filter(id -> id == leader)
                         .findFirst()
                         .orElse(running.get(0).member().id());
+        lostLeaders += hasLeader() && next != leader ? 1 : 0;
         lead(next);
+    }
+
+    int lostLeaders() {
+        return lostLeaders;
     }
 
     private void lead(long next) {

@@ -119,6 +119,11 @@ public final class FakeEtcd {
         return rights.roles();
     }
 
+    /** Returns how often the cluster has lost its leader. A transfer of the leadership does not count. */
+    public synchronized int lostLeaders() {
+        return members.lostLeaders();
+    }
+
     /** Returns how often users or roles have changed. Each change makes a real etcd recompute all permissions. */
     public synchronized long changesOfRights() {
         return rights.changes();

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,15 +89,12 @@ public record EtcdRoll(
     }
 
     private boolean isLeader(PodView member) {
-        try {
-            return connections.query(
-                    List.of(member),
-                    (etcd, endpoints) -> etcd.cluster().status(endpoints.get(0)).isLeader());
-        } catch (HcpException e) {
-            // The query fails, for example, if no etcd connector is configured.
-            LOG.debug("cannot determine whether {} is the etcd leader", member.object(), e);
-            return false;
-        }
+        return unlessFailing(
+                "determine whether " + member.name() + " leads",
+                () -> connections.query(
+                        List.of(member),
+                        (etcd, endpoints) ->
+                                etcd.cluster().status(endpoints.get(0)).isLeader()));
     }
 
     /**
@@ -104,17 +102,28 @@ public record EtcdRoll(
      * begun to close its connections, and writes that other members forward to it meanwhile time out.
      */
     private void handOver(Lease lease, PodView member) {
+        boolean unused = unlessFailing(
+                "move the leadership away from " + member.name(),
+                () -> connections.holding(lease).query(List.of(member), (etcd, endpoints) -> {
+                    EtcdSpace.handOver(
+                            etcd.cluster(), endpoints.get(0), etcd.cluster().status(endpoints.get(0)));
+                    return true;
+                }));
+    }
+
+    /**
+     * Sends a request that the rolling update can do without. Returns false if it fails, as it does without an etcd
+     * connector. A cancellation is passed on.
+     */
+    private static boolean unlessFailing(String purpose, BooleanSupplier request) {
         try {
-            connections.holding(lease).query(List.of(member), (etcd, endpoints) -> {
-                EtcdSpace.handOver(
-                        etcd.cluster(), endpoints.get(0), etcd.cluster().status(endpoints.get(0)));
-                return true;
-            });
+            return request.getAsBoolean();
         } catch (HcpException e) {
             if (e.kind() == ErrorKind.CANCELLED) {
                 throw e;
             }
-            LOG.debug("cannot move the etcd leadership away from {}", member.object(), e);
+            LOG.debug("cannot {} in etcd", purpose, e);
+            return false;
         }
     }
 
