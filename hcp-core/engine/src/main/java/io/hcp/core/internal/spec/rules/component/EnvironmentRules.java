@@ -4,9 +4,12 @@ import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.spec.rules.Rule;
+import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Validates the environment variables of the components. */
@@ -26,15 +29,20 @@ public final class EnvironmentRules {
     private static final Map<String, Format> FORMATS = Map.of(
             "GOMEMLIMIT",
                     new Format(
-                            "off|(\\d{1,18}|[1-8]\\d{18}|9223372036854775807)B?|\\d{1,15}KiB|\\d{1,12}MiB|\\d{1,9}GiB|\\d{1,6}TiB",
+                            EnvironmentRules::isMemoryLimit,
                             "use a whole number with B, KiB, MiB, GiB or TiB, such as 1GiB, or off"),
-            "GOGC", new Format("off|-?\\d{1,9}", "use a percentage without a unit, such as 200, or off"),
-            "GOMAXPROCS", new Format("[1-9]\\d{0,8}", "use a whole number of at least 1"));
+            "GOGC",
+                    new Format(
+                            value -> value.matches("off|-?\\d{1,9}"),
+                            "use a percentage without a unit, such as 200, or off"),
+            "GOMAXPROCS", new Format(value -> value.matches("[1-9]\\d{0,8}"), "use a whole number of at least 1"));
 
     /** The pod template or its probes depend on these variables. */
     private static final Pattern MANAGED = Pattern.compile("POD_NAME|FOUNDERS|PATH|LD_.*");
 
-    private record Format(String regex, String remedy) {}
+    private static final Pattern BYTES = Pattern.compile("(\\d+)(?:B|([KMGT])iB)?");
+
+    private record Format(Predicate<String> accepts, String remedy) {}
 
     private EnvironmentRules() {}
 
@@ -72,10 +80,20 @@ public final class EnvironmentRules {
                 problems.add("VariableValueInvalid", path, name, "use a value without NUL characters");
             } else if (FORMATS.containsKey(name)
                     && !value.isEmpty()
-                    && !value.matches(FORMATS.get(name).regex())) {
+                    && !FORMATS.get(name).accepts().test(value)) {
                 problems.add(
                         "VariableValueInvalid", path, value, FORMATS.get(name).remedy());
             }
         });
+    }
+
+    /** Go stores the limit in a signed 64-bit number of bytes. */
+    private static boolean isMemoryLimit(String value) {
+        Matcher bytes = BYTES.matcher(value);
+        if (!bytes.matches()) {
+            return value.equals("off");
+        }
+        int shift = bytes.group(2) == null ? 0 : 10 * ("KMGT".indexOf(bytes.group(2)) + 1);
+        return new BigInteger(bytes.group(1)).shiftLeft(shift).bitLength() < Long.SIZE;
     }
 }
