@@ -101,7 +101,7 @@ final class FakeFollowing {
 
     Set<String> present() {
         return cluster.world().instances().entrySet().stream()
-                .filter(entry -> entry.getValue().keepsLeases())
+                .filter(entry -> entry.getValue().processLease().isValid())
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
     }

@@ -4,7 +4,6 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdConnector;
 import io.hcp.core.internal.cluster.fabric.lease.ObservedLeases;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.gateway.Endpoints;
@@ -30,7 +29,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The client through which one simulated JVM accesses a simulated under cluster (management cluster). Get it from
@@ -49,8 +47,7 @@ public final class FakeUnderCluster implements UnderCluster {
     private final LostRequests lost = new LostRequests();
     private final ProcessTime time;
     private final ObservedLeases observed;
-    private final Instant opened;
-    private volatile ClusterObject processLease;
+    private final ProcessLease processLease;
 
     private final Map<String, Runnable> asleep = new ConcurrentHashMap<>();
     private final PodNetwork podNetwork = new PodNetwork();
@@ -63,8 +60,6 @@ public final class FakeUnderCluster implements UnderCluster {
     private long crashAfter = NEVER;
     private final FakeFollowing following;
     private volatile boolean dead;
-    private volatile boolean closed;
-    private volatile @Nullable Instant gone;
 
     FakeUnderCluster(UnderWorld world, int number) {
         this.number = number;
@@ -72,8 +67,7 @@ public final class FakeUnderCluster implements UnderCluster {
         this.following = new FakeFollowing(this);
         this.time = new ProcessTime(world.time());
         this.observed = new ObservedLeases(time);
-        this.opened = world.time().instant();
-        this.processLease = ClusterObject.named(Kind.LEASE, UnderWorld.NAMESPACE, toString());
+        this.processLease = new ProcessLease(world.time(), toString());
     }
 
     /** Returns the clocks of this JVM. */
@@ -170,22 +164,8 @@ public final class FakeUnderCluster implements UnderCluster {
         return dead;
     }
 
-    boolean keepsLeases() {
-        Instant since = gone;
-        return !closed && (since == null || world.time().instant().isBefore(since.plus(UnderWorld.LEASE_LASTS)));
-    }
-
-    /**
-     * Returns the Lease object that shows other JVMs whether this JVM is alive. Its resource version keeps changing
-     * while this JVM renews it. Empty once this JVM is closed.
-     */
-    Optional<ClusterObject> processLease() {
-        Instant end = Optional.ofNullable(gone).orElseGet(world.time()::instant);
-        String version = FakeUnderLease.version(opened, end);
-        if (!processLease.resourceVersion().equals(Optional.of(version))) {
-            processLease = processLease.with(version, "metadata", "resourceVersion");
-        }
-        return closed ? Optional.empty() : Optional.of(processLease);
+    ProcessLease processLease() {
+        return processLease;
     }
 
     /**
@@ -193,7 +173,7 @@ public final class FakeUnderCluster implements UnderCluster {
      * to decide which JVMs are alive.
      */
     void observe(Collection<FakeUnderCluster> others) {
-        others.forEach(other -> other.processLease().ifPresent(observed::observe));
+        others.forEach(other -> other.processLease.object().ifPresent(observed::observe));
     }
 
     <T> T read(Supplier<T> body) {
@@ -291,13 +271,13 @@ public final class FakeUnderCluster implements UnderCluster {
 
     /** Permanently stops renewing this JVM's Lease, as if the JVM were suspended for longer than the lease duration. */
     public void stopRenewing() {
-        gone = world.time().instant();
+        processLease.stopRenewing();
     }
 
     /** Kills this JVM now. */
     public void kill() {
         dead = true;
-        if (gone == null) {
+        if (processLease.isRenewed()) {
             stopRenewing();
         }
     }
@@ -457,7 +437,7 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public void close() {
-        closed = true;
+        processLease.release();
     }
 
     @Override
