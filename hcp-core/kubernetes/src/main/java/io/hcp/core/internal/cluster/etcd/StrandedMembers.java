@@ -49,7 +49,7 @@ public record StrandedMembers(UnderCluster cluster, TenantResourceClient resourc
                         pod.name(),
                         cluster.connectors().etcd().isPresent()
                                 && othersAreSafe(set, members, claims)
-                                && OptionalRequest.orElse(false, () -> isStrandedWithFreeNode(pod, members))));
+                                && OptionalRequest.orElse(false, () -> isStrandedWithFreeNode(pod, members, claims))));
     }
 
     /** Whether all other members are ready, and all claims are the recorded ones and are not being deleted. */
@@ -63,12 +63,13 @@ public record StrandedMembers(UnderCluster cluster, TenantResourceClient resourc
     }
 
     /** Whether the member's volume is stranded, and another node could run the member. */
-    private boolean isStrandedWithFreeNode(PodView member, List<PodView> members) {
+    private boolean isStrandedWithFreeNode(PodView member, List<PodView> members, List<ClusterObject> claims) {
         List<NodeView> nodes = cluster.objects().list(Kind.NODE, Map.of()).stream()
                 .map(NodeView::new)
                 .toList();
         return nodes.stream().anyMatch(node -> node.isFreeFor(member, members))
-                && workloads.claimOf(member.name()).stream()
+                && claims.stream()
+                        .filter(claim -> claim.name().equals(workloads.names().claim(member.name())))
                         .flatMap(claim -> new ClaimView(claim).volume().stream())
                         .flatMap(name -> cluster.objects().get(Kind.VOLUME, name).stream())
                         .anyMatch(volume -> new VolumeView(volume).isStranded(nodes));

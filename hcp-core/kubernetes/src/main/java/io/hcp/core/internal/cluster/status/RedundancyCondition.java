@@ -103,12 +103,27 @@ public final class RedundancyCondition {
                 .filter(known -> !Set.of(SINGLE_REPLICA, SINGLE_MEMBER).contains(known.reason()));
     }
 
-    /** Returns on how many nodes the status sees ready replicas: 0, 1, or 2 for several. Empty if it does not assess that. */
-    public static Optional<Integer> reportedNodes(ClusterObject resource) {
+    /** On how many nodes a tenant has ready replicas. */
+    public enum Spread {
+        NO_NODE,
+        ONE_NODE,
+        SEVERAL_NODES;
+
+        public static Spread over(int nodes) {
+            return switch (nodes) {
+                case 0 -> NO_NODE;
+                case 1 -> ONE_NODE;
+                default -> SEVERAL_NODES;
+            };
+        }
+    }
+
+    /** Returns the spread that the status reports. Empty if the status does not assess it. */
+    public static Optional<Spread> reportedSpread(ClusterObject resource) {
         return storedOfPods(resource).map(known -> switch (known.reason()) {
-            case NO_REPLICA -> 0;
-            case ONE_NODE -> 1;
-            default -> 2;
+            case NO_REPLICA -> Spread.NO_NODE;
+            case ONE_NODE -> Spread.ONE_NODE;
+            default -> Spread.SEVERAL_NODES;
         });
     }
 }
