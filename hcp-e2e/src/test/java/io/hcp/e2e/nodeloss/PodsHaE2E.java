@@ -35,6 +35,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -152,8 +153,13 @@ class PodsHaE2E {
         UnderNode node = cluster.nodes().get(0);
         try (Load clients = ReplicaShares.startClients(access)) {
             disturb("a node is killed", node::kill, () -> isAwayFrom(node), reporter);
-            double shared = new ReplicaShares(access, () -> ready(CONTROL_PLANE)).awaitEven(COPIES, SHARED);
-            Figure.publish(reporter, text("long-lived clients are balanced again %.0f s later", shared));
+            DoubleSummaryStatistics shares = new ReplicaShares(access, () -> ready(CONTROL_PLANE)).after(SHARED);
+            Figure.publish(
+                    reporter,
+                    text(
+                            "%d minutes later, the replicas have %.0f to %.0f %% of the long-lived clients",
+                            SHARED.toMinutes(), 100 * shares.getMin(), 100 * shares.getMax()));
+            Figure.goalAtMost(reporter, "pods-ha.goal-largest-to-smallest-share", shares.getMax() / shares.getMin());
         }
         long begun = System.nanoTime();
         hcp.apply(TENANT.withControlPlane(c -> c.apiServer(a -> a.putExtraArg("max-requests-inflight", "401"))))
@@ -167,12 +173,19 @@ class PodsHaE2E {
     @Test
     @Order(3)
     void nodeCutOff_isSurvived(TestReporter reporter) throws Exception {
-        // Spread over all three nodes again.
-        hcp.apply(TENANT).awaitReady(LIMIT);
+        // The rollout also spreads the replicas over all three nodes again.
+        hcp.apply(TENANT.withControlPlane(c -> c.apiServer(a -> a.putExtraArg("goaway-chance", "0.01"))))
+                .awaitReady(LIMIT);
         awaitWhole();
         UnderNode node = cluster.nodes().get(1);
-        disturb("a node is cut off", node::cutOff, () -> isAwayFrom(node), reporter);
-        node.reconnect();
+        try (Load clients = ReplicaShares.startClients(access)) {
+            disturb("a node is cut off", node::cutOff, () -> isAwayFrom(node), reporter);
+            double shared = new ReplicaShares(access, () -> ready(CONTROL_PLANE)).awaitEven(COPIES, SHARED);
+            Figure.publish(
+                    reporter, text("with `goaway-chance` 0.01, long-lived clients are balanced %.0f s later", shared));
+        } finally {
+            node.reconnect();
+        }
         awaitWhole();
         assertNothingLost();
     }

@@ -11,6 +11,7 @@ import io.hcp.e2e.support.pods.Screen;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -49,11 +50,7 @@ final class ReplicaShares {
     /** Waits until each replica's share of the requests is within the bounds, and returns the seconds that took. */
     double awaitEven(int copies, Duration limit) {
         long begun = System.nanoTime();
-        // An API server that is busy with new clients may be slow to serve its metrics.
-        await().atMost(limit).ignoreExceptions().until(() -> {
-            counted = count();
-            return true;
-        });
+        begin(limit);
         await().atMost(limit)
                 .ignoreExceptions()
                 .pollDelay(PERIOD)
@@ -70,6 +67,27 @@ final class ReplicaShares {
                     assertThat(shares.values()).hasSize(copies).allMatch(share -> share >= LEAST && share <= MOST);
                 });
         return since(begun);
+    }
+
+    /** Returns the replicas' shares of the requests in the last period of the given time. */
+    DoubleSummaryStatistics after(Duration time) {
+        Duration limit = time.multipliedBy(2);
+        await().pollDelay(time.minus(PERIOD)).atMost(limit).until(() -> true);
+        begin(limit);
+        return await()
+                .pollDelay(PERIOD)
+                .atMost(limit)
+                .ignoreExceptions()
+                .until(this::next, shares -> true)
+                .values()
+                .stream()
+                .mapToDouble(Double::doubleValue)
+                .summaryStatistics();
+    }
+
+    /** An API server that is busy with new clients may be slow to serve its metrics. */
+    private void begin(Duration limit) {
+        counted = await().atMost(limit).ignoreExceptions().until(this::count, counts -> true);
     }
 
     private SortedMap<String, Double> next() {
