@@ -267,4 +267,13 @@ class FoundCombinationsTest {
                                 "1800593,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,ENCRYPT:7690:20000,FAULT:2653:60000,KUBECTL_CREDENTIAL:3034:0,RECONCILE:2459:300,LOSE_VOLUME:4335:0,RECONCILE:251:3000,CONTROL_ROTATION:3230:1000,CONTROL_ROTATION:6607:0,KUBECTL_DELETE_TENANT:2739:60000"))
                 .contains("remedy: retain instead");
     }
+
+    @Test
+    void failover_operatorCutOffJustAfterANodeGotANewReplica_leavesThatReplica() {
+        assertThat(
+                        run(
+                                "2400070,ONE_MEMBER,RETAIN,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,CHANGE_FEATURE:5755:0,LOSE_VOLUME:1907:20000,KUBECTL_RESTORE:7467:0,ROTATE:3949:180000,KUBECTL_RESTORE:9214:3000,DELETE_BY_PLAN:390:0,ROTATE:215:300,FAULT:6368:60000,NODE_FAULT:777:20000"))
+                .contains("operator cut off")
+                .doesNotContain("replica withdrawn");
+    }
 }

@@ -33,10 +33,7 @@ public final class NodeFailover implements AutoCloseable {
     private final AtomicBoolean ticking = new AtomicBoolean();
     private final ReplicaWithdrawal withdrawal;
 
-    /**
-     * The uids of the replicas that were handled, each with the loss for which that happened. If a kubelet marks such a
-     * replica as ready again, its node is alive, and the replica is left alone.
-     */
+    /** The uids of the replicas that were handled, each with the loss for which that happened. */
     private final Map<String, NodeContacts.Loss> handled = new ConcurrentHashMap<>();
 
     private volatile Optional<UnderCluster.Following> following = Optional.empty();
@@ -68,7 +65,7 @@ public final class NodeFailover implements AutoCloseable {
         this.contacts = NodeContacts.of(cluster.client());
         this.withdrawal = new ReplicaWithdrawal(cluster, time);
         this.checks = new PlacementChecks(cluster::later, this::needsReconcile, reconcile);
-        this.pods = new PodLocations(this::changed);
+        this.pods = new PodLocations(time, this::changed);
     }
 
     public void start() {
@@ -130,7 +127,7 @@ public final class NodeFailover implements AutoCloseable {
     private void failOver() {
         contacts.loss(time.nanoTime()).filter(any -> !cluster.isBusy()).ifPresent(loss -> {
             handled.values().removeIf(earlier -> !earlier.equals(loss));
-            pods.servingOn(loss.node()).stream()
+            pods.affectedBy(loss).stream()
                     .filter(pod -> tenants.apply(pod.tenant()).isPresent() && servesElsewhere(pod))
                     .filter(pod -> handled.putIfAbsent(pod.uid(), loss) == null)
                     .forEach(pod -> cluster.later(Duration.ZERO, () -> withdraw(pod)));
