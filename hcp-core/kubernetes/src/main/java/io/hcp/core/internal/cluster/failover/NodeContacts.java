@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.WeakHashMap;
@@ -108,17 +109,35 @@ final class NodeContacts {
         return contacts.entrySet().stream()
                 .filter(node -> node.getValue().answeredAt.isPresent() && node.getValue().missed >= MISSES)
                 .findFirst()
-                .filter(node -> othersAnswer(node.getValue(), now))
+                .filter(node -> othersAnswer(node.getValue(), node.getValue().silentSince, now))
                 .map(node -> new Loss(node.getKey(), node.getValue().silentSince));
     }
 
-    private boolean othersAnswer(Contact silent, long now) {
+    /** Returns whether the loss still holds, and all other nodes have answered a probe that began at or after a time. */
+    synchronized boolean confirms(Loss loss, long since, long now) {
+        return loss(now).equals(Optional.of(loss))
+                && othersAnswer(Objects.requireNonNull(contacts.get(loss.node())), since, now);
+    }
+
+    /** Makes the next probe of each answering node due, so that {@link #confirms} need not wait for its period. */
+    synchronized void hurry(long now) {
+        contacts.values().stream()
+                .filter(contact -> contact.answeredAt.isPresent() && contact.missed == 0)
+                .forEach(contact -> contact.nextProbe = now);
+    }
+
+    /** Returns how many probes of a node in a row went unanswered. */
+    synchronized int misses(String node) {
+        Contact contact = contacts.get(node);
+        return contact == null ? 0 : contact.missed;
+    }
+
+    private boolean othersAnswer(Contact silent, long since, long now) {
         List<Contact> others = contacts.values().stream()
                 .filter(other -> other != silent && other.answeredAt.isPresent())
                 .filter(other -> other.missed > 0 || now - other.neededAt <= PERIOD.toNanos())
                 .toList();
         return others.size() >= 2
-                && others.stream()
-                        .allMatch(other -> other.missed == 0 && other.answeredAt.getAsLong() - silent.silentSince >= 0);
+                && others.stream().allMatch(other -> other.missed == 0 && other.answeredAt.getAsLong() - since >= 0);
     }
 }

@@ -24,6 +24,9 @@ public final class NodeFailover implements AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
 
+    /** For how long an unanswered probe of a replica justifies its withdrawal. It covers one round of probes. */
+    private static final Duration PROBE_VALIDITY = Duration.ofSeconds(4);
+
     private final UnderCluster cluster;
     private final Time time;
     private final Function<String, Optional<TenantPlacement>> tenants;
@@ -106,10 +109,11 @@ public final class NodeFailover implements AutoCloseable {
         try {
             List<WatchedPod> replicas = pods.servingOn(node);
             boolean again = !replicas.isEmpty();
-            for (int attempt = 0; again; attempt++) {
+            while (again) {
                 long begun = time.nanoTime();
-                String address =
-                        replicas.get(attempt % replicas.size()).address().orElseThrow();
+                String address = replicas.get(contacts.misses(node) % replicas.size())
+                        .address()
+                        .orElseThrow();
                 Endpoints.Handshake result = cluster.endpoints().handshake(address, NodeContacts.TIMEOUT);
                 if (result != Endpoints.Handshake.SILENT) {
                     reached = true;
@@ -130,7 +134,7 @@ public final class NodeFailover implements AutoCloseable {
             pods.affectedBy(loss).stream()
                     .filter(pod -> tenants.apply(pod.tenant()).isPresent() && servesElsewhere(pod))
                     .filter(pod -> handled.putIfAbsent(pod.uid(), loss) == null)
-                    .forEach(pod -> cluster.later(Duration.ZERO, () -> withdraw(pod)));
+                    .forEach(pod -> cluster.later(Duration.ZERO, () -> withdraw(pod, loss)));
         });
     }
 
@@ -138,9 +142,29 @@ public final class NodeFailover implements AutoCloseable {
         return pod.servingElsewhere(pods.of(pod.tenant()).stream()).findAny().isPresent();
     }
 
-    private void withdraw(WatchedPod pod) {
-        if (!closed && withdrawal.attempt(pod) == ReplicaWithdrawal.Outcome.TRY_AGAIN) {
+    private void withdraw(WatchedPod pod, NodeContacts.Loss loss) {
+        long begun = time.nanoTime();
+        contacts.hurry(begun);
+        if (!closed && withdrawal.isSilent(pod)) {
+            withdrawOnceConfirmed(pod, loss, begun);
+        } else {
             handled.remove(pod.uid());
+        }
+    }
+
+    /**
+     * Waits until the other nodes have answered since the replica's own probe began, because this process may have been
+     * cut off, suspended or overloaded since it detected the loss.
+     */
+    private void withdrawOnceConfirmed(WatchedPod pod, NodeContacts.Loss loss, long probed) {
+        long now = time.nanoTime();
+        if (closed || now - probed > PROBE_VALIDITY.toNanos()) {
+            handled.remove(pod.uid());
+            return;
+        }
+        boolean confirmed = !cluster.isBusy() && contacts.confirms(loss, probed, now);
+        if (!confirmed || withdrawal.attempt(pod) == ReplicaWithdrawal.Outcome.TRY_AGAIN) {
+            cluster.later(TICK.dividedBy(2), () -> withdrawOnceConfirmed(pod, loss, probed));
         }
     }
 

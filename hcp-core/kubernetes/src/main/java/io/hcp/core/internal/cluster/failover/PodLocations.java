@@ -20,7 +20,7 @@ final class PodLocations implements Watcher {
     private final Map<String, WatchedPod> byName = new HashMap<>();
     private final Map<String, SortedMap<String, WatchedPod>> byTenant = new HashMap<>();
     private final Map<String, SortedMap<String, WatchedPod>> servingByNode = new TreeMap<>();
-    /** When each serving replica was first seen to serve without interruption, by uid, as a {@code nanoTime}. */
+    /** When each serving replica was last seen to become ready, by uid, as a {@code nanoTime}. */
     private final Map<String, Long> servingSince = new HashMap<>();
 
     private final Time time;

@@ -33,6 +33,10 @@ record ReplicaWithdrawal(UnderCluster cluster, Time time) {
         TRY_AGAIN
     }
 
+    boolean isSilent(WatchedPod pod) {
+        return handshake(pod) == Endpoints.Handshake.SILENT;
+    }
+
     Outcome attempt(WatchedPod pod) {
         try {
             return withdraw(pod);
@@ -47,9 +51,6 @@ record ReplicaWithdrawal(UnderCluster cluster, Time time) {
     }
 
     private Outcome withdraw(WatchedPod pod) {
-        if (handshake(pod) != Endpoints.Handshake.SILENT) {
-            return Outcome.TRY_AGAIN;
-        }
         TenantWorkloads workloads =
                 new TenantWorkloads(new TenantNames(cluster.namespace(), pod.tenant()), cluster.objects());
         List<PodView> replicas = workloads.replicas();

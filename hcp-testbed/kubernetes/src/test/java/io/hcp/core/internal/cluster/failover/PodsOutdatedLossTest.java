@@ -1,0 +1,58 @@
+package io.hcp.core.internal.cluster.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.view.PodView;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a process has concluded about a node earlier neither causes nor prevents a failover now. */
+class PodsOutdatedLossTest extends NodeLossFixture {
+    private static final Duration SOON = Duration.ofSeconds(10);
+
+    private static Predicate<ClusterObject> on(String node) {
+        return pod -> new PodView(pod).node().equals(Optional.of(node));
+    }
+
+    private void cutOffFrom(Predicate<ClusterObject> pods) {
+        operator.cluster.podNetwork().cutOffFrom(pods);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 12, 600})
+    void lossDetectedWhileBusy_operatorCutOffAfterASuspension_changesNothing(int suspendedSeconds) {
+        run(REDUNDANT);
+        operator.cluster.setBusy(true);
+        cutOffFrom(on("b"));
+        pass(SOON);
+        world.time().advance(Duration.ofSeconds(suspendedSeconds));
+
+        cutOffFrom(on("a").negate());
+        operator.cluster.setBusy(false);
+        pass(SOON);
+
+        assertThat(world.machines().statusWrites()).isEmpty();
+    }
+
+    @Test
+    void nodeSilentOnce_itsFirstReplicaStaysOutOfReach_anotherNodeStillFailsOver() {
+        run(REDUNDANT, tenant("aaa").withControlPlane(plane -> plane.replicas(1)));
+        String node = serving("aaa").get(0);
+        String other = node.equals("c") ? "b" : "c";
+        cutOffFrom(on(node));
+        pass(SOON);
+        cutOffFrom(pod -> new PodView(pod).tenant().equals("aaa"));
+        pass(Duration.ofMinutes(2));
+        assertThat(serving("acme")).hasSize(3);
+
+        world.machines().lose(other);
+        pass(SOON);
+
+        assertThat(serving("acme")).hasSize(2).doesNotContain(other);
+    }
+}
