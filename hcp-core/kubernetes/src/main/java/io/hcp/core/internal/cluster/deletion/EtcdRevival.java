@@ -21,6 +21,7 @@ import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.ClaimView;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -41,15 +42,15 @@ public record EtcdRevival(
         WorkloadWatch watch,
         EtcdStart starter) {
     /**
-     * Starts etcd and waits for a quorum. Does nothing if the tenant's StatefulSet is still running, or if the tenant
-     * uses a shared datastore.
+     * Starts etcd and waits for a quorum. Does nothing if the tenant's StatefulSet is still running, if members without
+     * a StatefulSet serve from a deleted claim, or if the tenant uses a shared datastore.
      */
     void ensure(StepContext context, TenantRecord tenant) {
         if (tenant.spec().dataStore().name().isPresent()) {
             return;
         }
         Optional<ClusterObject> present = workloads.etcd().map(StatefulSetView::object);
-        if (present.isEmpty() && orphanHoldsDeletedClaim()) {
+        if (present.isEmpty() && orphansServeFromDeletedClaim(tenant)) {
             return;
         }
         Optional<ClusterObject> running =
@@ -64,17 +65,23 @@ public record EtcdRevival(
         }
     }
     /**
-     * Whether a ready member has outlived its StatefulSet, and is all that keeps its deleted claim. The data must then
-     * be read from the running members, because no new pod can mount that claim.
+     * Whether a majority of the members has outlived the StatefulSet and is ready, and one of them mounts a terminating
+     * PersistentVolumeClaim. The data must then be read from these members, because no new pod can mount that claim.
      */
-    private boolean orphanHoldsDeletedClaim() {
-        return workloads.members().stream()
+    private boolean orphansServeFromDeletedClaim(TenantRecord tenant) {
+        List<PodView> orphans = workloads.members().stream()
                 .filter(pod -> pod.isReady()
                         && pod.object().objects("metadata", "ownerReferences").isEmpty())
-                .anyMatch(pod -> workloads
-                        .claimOf(pod.name())
-                        .filter(ClusterObject::isDeleting)
-                        .isPresent());
+                .toList();
+        return 2 * orphans.size() > formerMembers(tenant, resource.require().volumes())
+                && orphans.stream()
+                        .flatMap(pod -> workloads.claimOf(pod.name()).stream())
+                        .anyMatch(ClusterObject::isDeleting);
+    }
+
+    /** The tenant may have had fewer members than its spec says, because a scale-up may not have finished. */
+    private static int formerMembers(TenantRecord tenant, List<String> recordedVolumes) {
+        return Math.max(1, Math.min(PodTopology.members(tenant.spec()), recordedVolumes.size()));
     }
 
     /**
@@ -149,8 +156,7 @@ public record EtcdRevival(
                 .toList();
         List<String> recorded = resource.require().volumes();
         int desired = PodTopology.members(tenant.spec());
-        // The tenant may have fewer members than its spec says, because a scale-up may not have finished.
-        int had = Math.max(1, Math.min(desired, recorded.size()));
+        int had = formerMembers(tenant, recorded);
         VolumeClaims volumes = VolumeClaims.of(claims, recorded);
         if (volumes.areAllReplaced() || 2 * claims.size() <= had) {
             throw new HcpException(
