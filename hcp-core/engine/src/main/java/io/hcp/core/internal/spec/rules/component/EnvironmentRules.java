@@ -30,7 +30,7 @@ public final class EnvironmentRules {
             "GOMEMLIMIT",
                     new Format(
                             EnvironmentRules::isMemoryLimit,
-                            "use a whole number with B, KiB, MiB, GiB or TiB, such as 1GiB, or off"),
+                            "use a whole number with B, KiB, MiB, GiB or TiB, such as 1GiB, below 8388608TiB, or off"),
             "GOGC",
                     new Format(
                             value -> value.matches("off|-?\\d{1,9}"),
