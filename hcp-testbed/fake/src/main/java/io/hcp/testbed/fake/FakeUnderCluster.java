@@ -47,7 +47,7 @@ public final class FakeUnderCluster implements UnderCluster {
     private final LostRequests lost = new LostRequests();
     private final ProcessTime time;
     private final ObservedLeases observed;
-    private final ProcessLease processLease;
+    private final FakeProcessLease processLease;
 
     private final Map<String, Runnable> asleep = new ConcurrentHashMap<>();
     private final PodNetwork podNetwork = new PodNetwork();
@@ -67,7 +67,7 @@ public final class FakeUnderCluster implements UnderCluster {
         this.following = new FakeFollowing(this);
         this.time = new ProcessTime(world.time());
         this.observed = new ObservedLeases(time);
-        this.processLease = new ProcessLease(world.time(), toString());
+        this.processLease = new FakeProcessLease(world.time(), toString());
     }
 
     /** Returns the clocks of this JVM. */
@@ -164,7 +164,7 @@ public final class FakeUnderCluster implements UnderCluster {
         return dead;
     }
 
-    ProcessLease processLease() {
+    FakeProcessLease processLease() {
         return processLease;
     }
 
@@ -277,7 +277,7 @@ public final class FakeUnderCluster implements UnderCluster {
     /** Kills this JVM now. */
     public void kill() {
         dead = true;
-        if (processLease.isRenewed()) {
+        if (processLease.isRenewing()) {
             stopRenewing();
         }
     }

@@ -9,16 +9,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The Lease object that shows other simulated JVMs whether one JVM is alive. Thread-safe. */
-final class ProcessLease {
+final class FakeProcessLease {
     private static final Duration RENEWED_EVERY = Duration.ofSeconds(3);
 
     private final Time time;
     private final Instant opened;
     private volatile ClusterObject latest;
-    private volatile @Nullable Instant lastRenewal;
+    private volatile @Nullable Instant stoppedAt;
     private volatile boolean released;
 
-    ProcessLease(Time time, String holder) {
+    FakeProcessLease(Time time, String holder) {
         this.time = time;
         this.opened = time.instant();
         this.latest = ClusterObject.named(Kind.LEASE, UnderWorld.NAMESPACE, holder);
@@ -26,13 +26,13 @@ final class ProcessLease {
 
     /** Returns whether the Lease is neither released nor expired. */
     boolean isValid() {
-        Instant last = lastRenewal;
-        return !released && (last == null || time.instant().isBefore(last.plus(UnderWorld.LEASE_LASTS)));
+        Instant stopped = stoppedAt;
+        return !released && (stopped == null || time.instant().isBefore(stopped.plus(UnderWorld.LEASE_LASTS)));
     }
 
     /** Returns the Lease, whose resource version is the number of its renewals. Empty once it is released. */
     Optional<ClusterObject> object() {
-        Instant end = Optional.ofNullable(lastRenewal).orElseGet(time::instant);
+        Instant end = Optional.ofNullable(stoppedAt).orElseGet(time::instant);
         String version = Long.toString(Duration.between(opened, end).toMillis() / RENEWED_EVERY.toMillis());
         ClusterObject lease = latest;
         if (!lease.resourceVersion().equals(Optional.of(version))) {
@@ -42,12 +42,12 @@ final class ProcessLease {
         return released ? Optional.empty() : Optional.of(lease);
     }
 
-    boolean isRenewed() {
-        return lastRenewal == null;
+    boolean isRenewing() {
+        return stoppedAt == null;
     }
 
     void stopRenewing() {
-        lastRenewal = time.instant();
+        stoppedAt = time.instant();
     }
 
     void release() {
