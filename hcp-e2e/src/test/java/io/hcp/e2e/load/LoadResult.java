@@ -45,7 +45,16 @@ public record LoadResult(List<Sample> samples, Duration interval, int resent) {
     }
 
     public List<String> failures() {
-        return failed().map(sample -> String.format(
+        return describe(failed());
+    }
+
+    /** Describes the failed requests that started after the given time. */
+    public List<String> failuresAfter(Duration start) {
+        return describe(failed().filter(sample -> sample.start().compareTo(start) > 0));
+    }
+
+    private static List<String> describe(Stream<Sample> failures) {
+        return failures.map(sample -> String.format(
                         Locale.ROOT,
                         "%s connection, second %.1f: %s",
                         sample.connection(),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.hcp.e2e.load.Load;
 import io.hcp.e2e.load.LoadResult;
+import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.operator.InstalledOperator;
@@ -185,10 +186,9 @@ class FailoverE2E {
             await().atMost(RedundantTenant.LIMIT).until(() -> System.nanoTime() - begun > FAULT.toNanos());
             LoadResult result = load.stop();
             tell("a replica was unready after " + unready.toSeconds() + " s; " + result);
-            result.failures().stream()
-                    .filter(failure -> failure.startsWith("NEW"))
-                    .reduce((first, last) -> last)
-                    .ifPresent(Screen::tell);
+            result.on(LoadResult.Connection.NEW)
+                    .failuresAfter(Bounds.seconds("failover.goal-seconds"))
+                    .forEach(Screen::tell);
             repair.run();
             tenant.awaitFullStrength(OPERATORS);
             awaitPeerConnections(tenant);

@@ -57,7 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EndToEnd(
         name = "pods-ha",
         method =
-                "Under load, kills, cuts off and drains a node and stops an API server, with three replicas and three etcd members")
+                "Without an operator and under 70 requests a second, kills, cuts off and drains a node and stops an API server, with three replicas and three etcd members. In the first two faults, 200 more clients read once a second")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("try") // clients work by being there
@@ -160,6 +160,8 @@ class PodsHaE2E {
                             "%d minutes later, the replicas have %.0f to %.0f %% of the long-lived clients",
                             SHARED.toMinutes(), 100 * shares.getMin(), 100 * shares.getMax()));
             Figure.goalAtMost(reporter, "pods-ha.goal-largest-to-smallest-share", shares.getMax() / shares.getMin());
+            softly.assertThat(shares.getCount()).as("replicas").isEqualTo(COPIES);
+            softly.assertThat(shares.getMin()).as("share of the new replica").isPositive();
         }
         long begun = System.nanoTime();
         hcp.apply(TENANT.withControlPlane(c -> c.apiServer(a -> a.putExtraArg("max-requests-inflight", "401"))))
@@ -179,10 +181,9 @@ class PodsHaE2E {
         awaitWhole();
         UnderNode node = cluster.nodes().get(1);
         try (Load clients = ReplicaShares.startClients(access)) {
-            disturb("a node is cut off", node::cutOff, () -> isAwayFrom(node), reporter);
+            disturb("a node is cut off, with `goaway-chance` 0.01", node::cutOff, () -> isAwayFrom(node), reporter);
             double shared = new ReplicaShares(access, () -> ready(CONTROL_PLANE)).awaitEven(COPIES, SHARED);
-            Figure.publish(
-                    reporter, text("with `goaway-chance` 0.01, long-lived clients are balanced %.0f s later", shared));
+            Figure.publish(reporter, text("long-lived clients are balanced %.0f s later", shared));
         } finally {
             node.reconnect();
         }
@@ -330,9 +331,9 @@ class PodsHaE2E {
             softly.assertThat(result.on(LoadResult.Connection.NEW).longestWait())
                     .as("%s: longest wait of a client that retries", fault)
                     .isLessThanOrEqualTo(Bounds.seconds("pods-ha.max-wait-seconds"));
-            softly.assertThat(result.lastFailure())
-                    .as("%s: last failure", fault)
-                    .isLessThanOrEqualTo(Bounds.seconds("pods-ha.max-last-failure-seconds"));
+            softly.assertThat(result.failuresAfter(Bounds.seconds("pods-ha.max-last-failure-seconds")))
+                    .as("%s: late failures", fault)
+                    .isEmpty();
             load.assertNothingLost();
         }
     }
