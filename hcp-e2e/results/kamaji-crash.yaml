@@ -1,10 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "48dfbf52"
-inputs: "unknown"
-date: "2026-12-26"
+commit: "5667df3e"
+inputs: "049e27714beb6e89"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 1348
 figures:
-- "killed after each of 15 steps and handed back: its objects were as recorded; killed at each step of an adoption, a hand-back (8 steps) and a confirmation, and finished; the API answered after all 39 kills"
+- "an adoption was killed after each of its 15 steps and handed back; Kamaji's objects\
+  \ were unchanged each time"
+- "an adoption, a hand-back (8 steps) and a confirmation finished despite a kill at\
+  \ each step; the tenant's API responded after all 39 kills"
 problems: []

@@ -1,13 +1,10 @@
 ---
-outcome: "FAILED"
-commit: "c40d4d85"
-inputs: "0249de966ff813d1"
+outcome: "PASSED"
+commit: "ea3ea42f"
+inputs: "aa7da316e54b1ff5"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 416
+seconds: 362
 figures:
-- "430 random histories ran in 6 minutes, and violated 1 invariants"
-problems:
-- "Failed: `histories_random_keepTheInvariants`: Expecting empty but was: [\"the tenant\
-  \ does not converge (waiting for the final snapshot before the data is deleted.\
-  \ Remedy)\"]"
+- "326 random histories ran in 6 minutes, and violated 0 invariants"
+problems: []
