@@ -3,6 +3,7 @@ package io.hcp.e2e.load;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -47,6 +48,8 @@ final class Http2Connection {
     /** The limit that client-go assumes until the server announces its own. */
     private static final long INITIAL_MAX_STREAMS = 100;
 
+    private static final ChannelFactory<Channel> SOCKETS = () -> new NioSocketChannel(SourcePorts.open());
+
     private final TenantAccess access;
     private final Channel channel;
     private final CompletableFuture<Void> connected = new CompletableFuture<>();
@@ -62,7 +65,7 @@ final class Http2Connection {
         tls.setHandshakeTimeoutMillis(CONNECT_TIMEOUT.toMillis());
         channel = new Bootstrap()
                 .group(threads)
-                .channel(NioSocketChannel.class)
+                .channelFactory(SOCKETS)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
                 .handler(new ChannelInitializer<>() {
                     @Override
