@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "df06d3ad"
-inputs: "fa5dd699eb5174b3"
+commit: "0255ced8"
+inputs: "0e087bf62d86c1f0"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 227
+seconds: 304
 figures:
-- "during the rollout, 0 of 421 requests failed on new connections and 0 of 421 on\
-  \ long-lived ones (3 declined and sent again)"
-- "all 44 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 501 requests failed on new connections and 0 of 501 on\
+  \ long-lived ones (1 declined and sent again)"
+- "all 52 acknowledged writes were stored and reached all watches"
 problems: []
