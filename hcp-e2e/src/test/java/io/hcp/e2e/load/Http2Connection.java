@@ -3,7 +3,6 @@ package io.hcp.e2e.load;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -48,8 +47,6 @@ final class Http2Connection {
     /** The limit that client-go assumes until the server announces its own. */
     private static final long INITIAL_MAX_STREAMS = 100;
 
-    private static final ChannelFactory<Channel> SOCKETS = () -> new NioSocketChannel(SourcePorts.open());
-
     private final TenantAccess access;
     private final Channel channel;
     private final CompletableFuture<Void> connected = new CompletableFuture<>();
@@ -65,7 +62,7 @@ final class Http2Connection {
         tls.setHandshakeTimeoutMillis(CONNECT_TIMEOUT.toMillis());
         channel = new Bootstrap()
                 .group(threads)
-                .channelFactory(SOCKETS)
+                .channel(NioSocketChannel.class)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
                 .handler(new ChannelInitializer<>() {
                     @Override

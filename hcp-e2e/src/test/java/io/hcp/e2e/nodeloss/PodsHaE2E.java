@@ -159,9 +159,13 @@ class PodsHaE2E {
                     text(
                             "%d minutes later, the replicas have %.0f to %.0f %% of the long-lived clients",
                             SHARED.toMinutes(), 100 * shares.getMin(), 100 * shares.getMax()));
-            Figure.goalAtMost(reporter, "pods-ha.goal-largest-to-smallest-share", shares.getMax() / shares.getMin());
+            softly.assertThat(shares.getMax())
+                    .as("largest share")
+                    .isLessThanOrEqualTo(Bounds.of("pods-ha.max-replica-share"));
             softly.assertThat(shares.getCount()).as("replicas").isEqualTo(COPIES);
-            softly.assertThat(shares.getMin()).as("share of the new replica").isPositive();
+            softly.assertThat(shares.getMin())
+                    .as("smallest share")
+                    .isGreaterThanOrEqualTo(Bounds.of("pods-ha.min-replica-share"));
         }
         long begun = System.nanoTime();
         hcp.apply(TENANT.withControlPlane(c -> c.apiServer(a -> a.putExtraArg("max-requests-inflight", "401"))))
