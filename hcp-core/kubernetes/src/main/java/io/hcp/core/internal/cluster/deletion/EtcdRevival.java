@@ -21,7 +21,6 @@ import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.ClaimView;
-import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -59,7 +58,7 @@ public record EtcdRevival(
             present.filter(set -> !set.isDeleting()).ifPresent(scaledDown -> cache.delete(context.lease(), scaledDown));
             present.ifPresent(set -> workloads.objects().awaitEnd(set, WorkloadWatch.LIMIT));
             awaitQuorum(start(context, tenant), tenant);
-        } else if (running.get().objects("metadata", "ownerReferences").isEmpty()) {
+        } else if (!running.get().hasOwner()) {
             // An earlier attempt created this StatefulSet, which is why it has no owner.
             awaitQuorum(running.get(), tenant);
         }
@@ -69,14 +68,14 @@ public record EtcdRevival(
      * PersistentVolumeClaim. The data must then be read from these members, because no new pod can mount that claim.
      */
     private boolean orphansServeFromDeletedClaim(TenantRecord tenant) {
-        List<PodView> orphans = workloads.members().stream()
-                .filter(pod -> pod.isReady()
-                        && pod.object().objects("metadata", "ownerReferences").isEmpty())
+        List<String> orphanClaims = workloads.readyMembers().stream()
+                .filter(pod -> !pod.object().hasOwner())
+                .map(pod -> workloads.names().claim(pod.name()))
                 .toList();
-        return 2 * orphans.size() > formerMembers(tenant, resource.require().volumes())
-                && orphans.stream()
-                        .flatMap(pod -> workloads.claimOf(pod.name()).stream())
-                        .anyMatch(ClusterObject::isDeleting);
+        return 2 * orphanClaims.size()
+                        > formerMembers(tenant, resource.require().volumes())
+                && workloads.claims().stream()
+                        .anyMatch(claim -> claim.isDeleting() && orphanClaims.contains(claim.name()));
     }
 
     /** The tenant may have had fewer members than its spec says, because a scale-up may not have finished. */

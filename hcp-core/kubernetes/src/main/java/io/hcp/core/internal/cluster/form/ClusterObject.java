@@ -72,6 +72,10 @@ public record ClusterObject(Kind kind, Map<String, Object> tree) {
         return text(METADATA, "deletionTimestamp").isPresent();
     }
 
+    public boolean hasOwner() {
+        return !objects(METADATA, "ownerReferences").isEmpty();
+    }
+
     /** Whether an owner reference of this object has the uid of {@code owner}. */
     public boolean isOwnedBy(ClusterObject owner) {
         return owner.uid()
