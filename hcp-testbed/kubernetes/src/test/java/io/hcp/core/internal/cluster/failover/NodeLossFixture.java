@@ -2,12 +2,15 @@ package io.hcp.core.internal.cluster.failover;
 
 import io.hcp.api.Condition;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.cluster.MaintainedPods;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Base class for tests with three nodes that can be lost. */
@@ -19,6 +22,10 @@ abstract class NodeLossFixture extends MaintainedPods {
 
     NodeLossFixture() {
         Stream.of("a", "b", "c").forEach(world.machines()::start);
+    }
+
+    static Predicate<ClusterObject> on(String node) {
+        return pod -> new PodView(pod).node().equals(Optional.of(node));
     }
 
     /** Creates the tenants, and lets the operator reach each node. */

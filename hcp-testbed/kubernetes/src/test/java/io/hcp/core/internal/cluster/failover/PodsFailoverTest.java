@@ -14,7 +14,6 @@ import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.fake.UnderMachines;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -23,10 +22,6 @@ class PodsFailoverTest extends NodeLossFixture {
 
     private static final Duration SOON = Duration.ofSeconds(8);
     private static final Duration BEFORE_KUBERNETES = UnderMachines.GRACE.minusSeconds(5);
-
-    private static boolean isOn(ClusterObject pod, String node) {
-        return new PodView(pod).node().equals(Optional.of(node));
-    }
 
     @Test
     void nodeLost_replica_leavesItsServiceAndKeepsItsMetadata() {
@@ -102,7 +97,7 @@ class PodsFailoverTest extends NodeLossFixture {
     void operatorCutOff_fromAllOtherNodes_changesNothing() {
         run(REDUNDANT);
 
-        operator.cluster.podNetwork().cutOffFrom(pod -> !isOn(pod, "a"));
+        operator.cluster.podNetwork().cutOffFrom(on("a").negate());
         pass(Duration.ofMinutes(2));
 
         assertThat(world.machines().statusWrites()).isEmpty();
@@ -112,7 +107,7 @@ class PodsFailoverTest extends NodeLossFixture {
     void operatorCutOff_fromOneLiveNode_givesWayToItsKubelet() {
         run(REDUNDANT);
 
-        operator.cluster.podNetwork().cutOffFrom(pod -> isOn(pod, "b"));
+        operator.cluster.podNetwork().cutOffFrom(on("b"));
         pass(Duration.ofMinutes(2));
 
         assertThat(world.machines().statusWrites()).hasSize(1);
@@ -123,9 +118,7 @@ class PodsFailoverTest extends NodeLossFixture {
     void operatorCutOff_withReplicasOnOnlyTwoNodes_changesNothing() {
         run(ACME);
 
-        operator.cluster
-                .podNetwork()
-                .cutOffFrom(pod -> !isOn(pod, serving("acme").get(0)));
+        operator.cluster.podNetwork().cutOffFrom(on(serving("acme").get(0)).negate());
         pass(Duration.ofMinutes(1));
 
         assertThat(world.machines().statusWrites()).isEmpty();
@@ -174,7 +167,7 @@ class PodsFailoverTest extends NodeLossFixture {
     void lastReplica_othersWithdrawnAtTheSameMoment_isPutBack() {
         run(REDUNDANT);
         WatchedPod replica = pods("acme")
-                .filter(pod -> pod.isReplica() && isOn(pod.object(), "b"))
+                .filter(pod -> pod.isReplica() && on("b").test(pod.object()))
                 .map(WatchedPod::of)
                 .findFirst()
                 .orElseThrow();
@@ -189,7 +182,7 @@ class PodsFailoverTest extends NodeLossFixture {
                 .isEqualTo(ReplicaWithdrawal.Outcome.DONE);
 
         assertThat(world.machines().statusWrites())
-                .filteredOn(write -> isOn(write.pod(), "b"))
+                .filteredOn(write -> on("b").test(write.pod()))
                 .extracting(write -> new PodView(write.pod()).isReady())
                 .containsExactly(false, true);
         assertThat(serving("acme")).containsExactly("b");
@@ -198,7 +191,7 @@ class PodsFailoverTest extends NodeLossFixture {
     private void withdrawAsOtherProcess(String node) {
         world.machines().lose(node);
         pods("acme")
-                .filter(pod -> pod.isReplica() && isOn(pod.object(), node))
+                .filter(pod -> pod.isReplica() && on(node).test(pod.object()))
                 .forEach(pod -> world.open()
                         .objects()
                         .replacePodStatus(

@@ -5,19 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.view.PodView;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a process has concluded about a node earlier neither causes nor prevents a failover now. */
 class PodsOutdatedLossTest extends NodeLossFixture {
     private static final Duration SOON = Duration.ofSeconds(10);
-
-    private static Predicate<ClusterObject> on(String node) {
-        return pod -> new PodView(pod).node().equals(Optional.of(node));
-    }
 
     private void cutOffFrom(Predicate<ClusterObject> pods) {
         operator.cluster.podNetwork().cutOffFrom(pods);
@@ -37,6 +34,24 @@ class PodsOutdatedLossTest extends NodeLossFixture {
         pass(SOON);
 
         assertThat(world.machines().statusWrites()).isEmpty();
+    }
+
+    static IntStream halfSecondsUntilTheWithdrawal() {
+        return IntStream.rangeClosed(0, 2 * (int) SOON.toSeconds());
+    }
+
+    @ParameterizedTest
+    @MethodSource("halfSecondsUntilTheWithdrawal")
+    void operatorOverloadedAtAnyMomentAfterALoss_changesNothingFromThenOn(int halfSeconds) {
+        run(REDUNDANT);
+        world.machines().lose("b");
+        pass(Duration.ofMillis(500).multipliedBy(halfSeconds));
+        int before = world.machines().statusWrites().size();
+
+        operator.cluster.setBusy(true);
+        pass(SOON);
+
+        assertThat(world.machines().statusWrites()).hasSize(before);
     }
 
     @Test
