@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "907673b1"
-inputs: "unknown"
-date: "2026-12-24"
+commit: "5973385d"
+inputs: "bec322d65ddcd715"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 111
 figures:
-- "deleted in 1.13 of what its pods take"
+- "deleting a tenant took 0.84 times as long as killing its pods"
 problems: []
