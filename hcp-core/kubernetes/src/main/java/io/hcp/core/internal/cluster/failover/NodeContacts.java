@@ -29,6 +29,9 @@ final class NodeContacts {
     /** The period for a node that has never answered, as when this process runs outside the under cluster. */
     static final Duration PERIOD_OUT_OF_REACH = Duration.ofMinutes(1);
 
+    /** How long a due probe is left to the preferred namespace. Every namespace asks at least once in this time. */
+    private static final Duration HEAD_START = Duration.ofMillis(1_500);
+
     /** A probe that takes longer, although it has timeouts, shows that this process was suspended or starved. */
     private static final Duration LONGEST_PROBE = TIMEOUT.multipliedBy(2).plusMillis(500);
 
@@ -54,8 +57,21 @@ final class NodeContacts {
         private long neededAt;
         private boolean probing;
 
+        /** The namespace whose replica was probed last. */
+        private Optional<String> probedIn = Optional.empty();
+
         Contact(long now) {
             nextProbe = now;
+        }
+
+        /**
+         * A node stays with the namespace that got an answer, and goes to another one after a miss. So a namespace that
+         * a NetworkPolicy isolates cannot keep the node silent.
+         */
+        long dueIn(String namespace) {
+            boolean preferred = probedIn.map(last -> last.equals(namespace) == (missed == 0))
+                    .orElse(true);
+            return preferred ? nextProbe : nextProbe + HEAD_START.toNanos();
         }
     }
 
@@ -65,13 +81,13 @@ final class NodeContacts {
     }
 
     /**
-     * Notes that a node has serving replicas, and returns whether the caller must probe it now. The caller then calls
-     * {@link #release} when it is done.
+     * Notes that a node has serving replicas of a namespace, and returns whether the caller must probe one of them now.
+     * The caller then calls {@link #release} when it is done.
      */
-    synchronized boolean claim(String node, long now) {
+    synchronized boolean claim(String node, String namespace, long now) {
         Contact contact = contacts.computeIfAbsent(node, any -> new Contact(now));
         contact.neededAt = now;
-        boolean due = !contact.probing && now - contact.nextProbe >= 0;
+        boolean due = !contact.probing && now - contact.dueIn(namespace) >= 0;
         contact.probing |= due;
         return due;
     }
@@ -84,8 +100,9 @@ final class NodeContacts {
     }
 
     /** Records the result of a probe, and returns whether to probe again at once. */
-    synchronized boolean record(String node, Endpoints.Handshake result, long begun, long ended) {
+    synchronized boolean record(String node, String namespace, Endpoints.Handshake result, long begun, long ended) {
         Contact contact = contacts.computeIfAbsent(node, any -> new Contact(begun));
+        contact.probedIn = Optional.of(namespace);
         if (result != Endpoints.Handshake.SILENT) {
             contact.answeredAt = OptionalLong.of(begun);
             contact.missed = 0;
@@ -124,12 +141,6 @@ final class NodeContacts {
         contacts.values().stream()
                 .filter(contact -> contact.answeredAt.isPresent() && contact.missed == 0)
                 .forEach(contact -> contact.nextProbe = now);
-    }
-
-    /** Returns how many probes of a node in a row went unanswered. */
-    synchronized int misses(String node) {
-        Contact contact = contacts.get(node);
-        return contact == null ? 0 : contact.missed;
     }
 
     private boolean othersAnswer(Contact silent, long since, long now) {

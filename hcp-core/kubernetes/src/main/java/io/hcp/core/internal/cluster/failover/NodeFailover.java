@@ -39,6 +39,9 @@ public final class NodeFailover implements AutoCloseable {
     /** The uids of the replicas that were handled, each with the loss for which that happened. */
     private final Map<String, NodeContacts.Loss> handled = new ConcurrentHashMap<>();
 
+    /** The unanswered probes of each node so far. Their number selects the replica to probe. */
+    private final Map<String, Integer> misses = new ConcurrentHashMap<>();
+
     private volatile Optional<UnderCluster.Following> following = Optional.empty();
     private volatile boolean closed;
 
@@ -98,30 +101,38 @@ public final class NodeFailover implements AutoCloseable {
         ticking.set(false);
         scheduleTick();
         long now = time.nanoTime();
-        pods.nodes().stream()
-                .filter(node -> (reached || now - restUntil >= 0) && contacts.claim(node, now))
+        List<String> nodes = pods.nodes();
+        misses.keySet().retainAll(Set.copyOf(nodes));
+        nodes.stream()
+                .filter(node -> (reached || now - restUntil >= 0) && contacts.claim(node, cluster.namespace(), now))
                 .forEach(node -> cluster.later(Duration.ZERO, () -> probe(node)));
         failOver();
     }
 
-    /** Asks another replica after each miss, so that one hung API server does not make its node look lost. */
+    /**
+     * Stays with a replica that answers, and moves to the next after each miss. So replicas that hang, or that a
+     * NetworkPolicy isolates, do not keep their node looking lost.
+     */
     private void probe(String node) {
         try {
             List<WatchedPod> replicas = pods.servingOn(node);
             boolean again = !replicas.isEmpty();
             while (again) {
                 long begun = time.nanoTime();
-                String address = replicas.get(contacts.misses(node) % replicas.size())
+                String address = replicas.get(misses.getOrDefault(node, 0) % replicas.size())
                         .address()
                         .orElseThrow();
                 Endpoints.Handshake result = cluster.endpoints().handshake(address, NodeContacts.TIMEOUT);
-                if (result != Endpoints.Handshake.SILENT) {
+                if (result == Endpoints.Handshake.SILENT) {
+                    misses.merge(node, 1, Integer::sum);
+                } else {
                     reached = true;
-                } else if (!reached) {
+                }
+                if (!reached) {
                     restUntil = begun + NodeContacts.PERIOD_OUT_OF_REACH.toNanos();
                     return;
                 }
-                again = contacts.record(node, result, begun, time.nanoTime());
+                again = contacts.record(node, cluster.namespace(), result, begun, time.nanoTime());
             }
         } finally {
             contacts.release(node);
@@ -163,9 +174,16 @@ public final class NodeFailover implements AutoCloseable {
             return;
         }
         boolean confirmed = !cluster.isBusy() && contacts.confirms(loss, probed, now);
-        if (!confirmed || withdrawal.attempt(pod) == ReplicaWithdrawal.Outcome.TRY_AGAIN) {
+        if (!confirmed || withdrawal.attempt(pod, () -> isStillDue(pod, loss)) == ReplicaWithdrawal.Outcome.TRY_AGAIN) {
             cluster.later(TICK.dividedBy(2), () -> withdrawOnceConfirmed(pod, loss, probed));
         }
+    }
+
+    /** Whether the latest probes still show the loss, and the tenant has not been paused or deleted. */
+    private boolean isStillDue(WatchedPod pod, NodeContacts.Loss loss) {
+        long now = time.nanoTime();
+        return contacts.confirms(loss, now - PROBE_VALIDITY.toNanos(), now)
+                && tenants.apply(pod.tenant()).isPresent();
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,9 +38,10 @@ record ReplicaWithdrawal(UnderCluster cluster, Time time) {
         return handshake(pod) == Endpoints.Handshake.SILENT;
     }
 
-    Outcome attempt(WatchedPod pod) {
+    /** Asks {@code stillDue} right before the write, because the requests before it can take long. */
+    Outcome attempt(WatchedPod pod, BooleanSupplier stillDue) {
         try {
-            return withdraw(pod);
+            return withdraw(pod, stillDue);
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.BLOCKED) {
                 LOG.debug("cannot mark pod {} as not ready yet", pod.name(), e);
@@ -50,7 +52,7 @@ record ReplicaWithdrawal(UnderCluster cluster, Time time) {
         }
     }
 
-    private Outcome withdraw(WatchedPod pod) {
+    private Outcome withdraw(WatchedPod pod, BooleanSupplier stillDue) {
         TenantWorkloads workloads =
                 new TenantWorkloads(new TenantNames(cluster.namespace(), pod.tenant()), cluster.objects());
         List<PodView> replicas = workloads.replicas();
@@ -60,7 +62,8 @@ record ReplicaWithdrawal(UnderCluster cluster, Time time) {
         if (current.isEmpty()) {
             return Outcome.DONE; // Another process was faster.
         }
-        if (servingElsewhere(pod, replicas).noneMatch(other -> handshake(other) == Endpoints.Handshake.COMPLETED)) {
+        if (servingElsewhere(pod, replicas).noneMatch(other -> handshake(other) == Endpoints.Handshake.COMPLETED)
+                || !stillDue.getAsBoolean()) {
             return Outcome.TRY_AGAIN;
         }
         String node = pod.node().orElseThrow();

@@ -18,9 +18,10 @@ class NodeContactsTest {
     }
 
     private void probe(String node, boolean answered, int begun, int ended) {
-        boolean unusedDue = contacts.claim(node, ended * SECOND);
+        boolean unusedDue = contacts.claim(node, "one", ended * SECOND);
         boolean unusedAgain = contacts.record(
                 node,
+                "one",
                 answered ? Endpoints.Handshake.COMPLETED : Endpoints.Handshake.SILENT,
                 begun * SECOND,
                 ended * SECOND);
@@ -41,7 +42,7 @@ class NodeContactsTest {
     void loss_untilEveryOtherNodeHasAnsweredAgain_isNotDeclared() {
         missThreeTimes("a", 1);
         probe("b", true, 4, 4);
-        boolean unused = contacts.claim("c", 5 * SECOND);
+        boolean unused = contacts.claim("c", "one", 5 * SECOND);
         assertThat(lost(5)).isEmpty();
 
         probe("c", true, 5, 5);
@@ -72,7 +73,26 @@ class NodeContactsTest {
     void claim_bySeveralNamespaces_isGrantedOnce() {
         Object client = new Object();
 
-        assertThat(NodeContacts.of(client).claim("a", 0)).isTrue();
-        assertThat(NodeContacts.of(client).claim("a", 0)).isFalse();
+        assertThat(NodeContacts.of(client).claim("a", "one", 0)).isTrue();
+        assertThat(NodeContacts.of(client).claim("a", "other", 0)).isFalse();
+    }
+
+    @Test
+    void claim_afterAnAnswer_isLeftToTheSameNamespace() {
+        assertThat(contacts.claim("a", "other", 3 * SECOND)).isFalse();
+        assertThat(contacts.claim("a", "one", 3 * SECOND)).isTrue();
+    }
+
+    @Test
+    void claim_afterMisses_isLeftToAnotherNamespace() {
+        missThreeTimes("a", 1);
+
+        assertThat(contacts.claim("a", "one", 7 * SECOND)).isFalse();
+        assertThat(contacts.claim("a", "other", 7 * SECOND)).isTrue();
+    }
+
+    @Test
+    void claim_notTakenByThePreferredNamespace_goesToAnother() {
+        assertThat(contacts.claim("a", "other", 4 * SECOND)).isTrue();
     }
 }

@@ -178,7 +178,7 @@ class PodsFailoverTest extends NodeLossFixture {
             return false;
         });
 
-        assertThat(new ReplicaWithdrawal(operator.cluster, operator.cluster.time()).attempt(replica))
+        assertThat(new ReplicaWithdrawal(operator.cluster, operator.cluster.time()).attempt(replica, () -> true))
                 .isEqualTo(ReplicaWithdrawal.Outcome.DONE);
 
         assertThat(world.machines().statusWrites())

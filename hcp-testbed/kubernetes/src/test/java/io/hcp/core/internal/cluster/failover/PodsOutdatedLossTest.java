@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.view.PodView;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -52,6 +53,27 @@ class PodsOutdatedLossTest extends NodeLossFixture {
         pass(SOON);
 
         assertThat(world.machines().statusWrites()).hasSize(before);
+    }
+
+    @Test
+    void operatorStallsAfterListingTheReplicas_nodeReturnsMeanwhile_changesNothing() {
+        run(REDUNDANT);
+        int requests = operator.cluster.requests().size();
+        AtomicBoolean stalled = new AtomicBoolean();
+        // The list is the first request of a withdrawal, and a handshake follows it.
+        cutOffFrom(probed -> {
+            if (operator.cluster.requests().size() > requests && !stalled.getAndSet(true)) {
+                world.time().advance(SOON);
+                world.machines().start("b");
+            }
+            return false;
+        });
+
+        world.machines().lose("b");
+        pass(SOON.multipliedBy(3));
+
+        assertThat(stalled).isTrue();
+        assertThat(world.machines().statusWrites()).isEmpty();
     }
 
     @Test
