@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "d14ff09d"
-inputs: "unknown"
-date: "2026-12-24"
+commit: "5973385d"
+inputs: "ee5e874315a957c4"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 331
 figures:
 - "5 combinations of framework and client pass the contract suite"
 problems: []
