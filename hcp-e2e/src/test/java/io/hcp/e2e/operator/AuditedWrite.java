@@ -20,8 +20,9 @@ import java.util.List;
  * @param verb for example {@code patch}
  * @param object for example {@code services/acme}
  * @param part the subresource, or empty for the object itself
+ * @param dryRun whether the API server only reported what it would store
  */
-record AuditedWrite(Instant at, String agent, String verb, String object, String part) {
+record AuditedWrite(Instant at, String agent, String verb, String object, String part, boolean dryRun) {
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
     /** Returns an audit policy that logs all writes in a namespace. */
@@ -60,7 +61,8 @@ record AuditedWrite(Instant at, String agent, String verb, String object, String
                 text(event, "userAgent"),
                 text(event, "verb"),
                 text(event, "objectRef", "resource") + "/" + text(event, "objectRef", "name"),
-                text(event, "objectRef", "subresource"));
+                text(event, "objectRef", "subresource"),
+                text(event, "requestURI").contains("dryRun="));
     }
 
     private static String text(GenericKubernetesResource event, Object... path) {

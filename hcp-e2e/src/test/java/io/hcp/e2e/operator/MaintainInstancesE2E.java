@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.e2e.operator.Mischief.Drift;
 import io.hcp.e2e.runner.Bounds;
@@ -282,7 +283,11 @@ class MaintainInstancesE2E {
                             .filter(write -> write.object().equals("secrets/" + tenant + "-ca"))
                             .map(AuditedWrite::agent))
                     .containsOnly("earlier"));
-            planned(tenants);
+            // This version updates a PostgreSQL table that the first release has created.
+            assertThat(plan("old-postgresql").touches()).isEmpty();
+            assertNothingPlanned(tenants.stream()
+                    .filter(tenant -> !tenant.equals("old-postgresql"))
+                    .toList());
             SortedMap<String, String> pods = plain.pods();
             try (Instance later = instance("later", Jvm.classPath())) {
                 List<Instance> both = List.of(earlier, later);
@@ -291,6 +296,7 @@ class MaintainInstancesE2E {
                 pass(NOTED);
                 Instant begun = Instant.now();
                 calm(tenants, both);
+                assertNothingPlanned(tenants);
                 disturbed(tenants, both);
                 checks(begun);
             }
@@ -299,13 +305,15 @@ class MaintainInstancesE2E {
         Figure.publish(reporter, String.join("; ", figures));
     }
 
-    private static void planned(List<String> tenants) {
+    private static Plan plan(String tenant) {
         try (KubernetesClient beside = under.client("stand-in");
                 HostedControlPlanes hcp = MaintainingProcess.library(library, beside, NAMESPACE)) {
-            tenants.forEach(tenant -> assertThat(hcp.plan(tenant).isEmpty())
-                    .as(hcp.plan(tenant).toString())
-                    .isTrue());
+            return hcp.plan(tenant);
         }
+    }
+
+    private static void assertNothingPlanned(List<String> tenants) {
+        assertThat(tenants).map(MaintainInstancesE2E::plan).allMatch(Plan::isEmpty);
         tell("the plans of " + tenants.size() + " tenants that the earlier library made are empty");
     }
 

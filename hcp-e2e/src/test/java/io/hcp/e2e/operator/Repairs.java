@@ -18,7 +18,10 @@ import java.util.function.Predicate;
  * @param agents the user agents of the instances
  */
 record Repairs(List<AuditedWrite> writes, Collection<String> agents) {
-    /** Returns the instances' writes to the damaged object, until that object's next drift. */
+    /**
+     * Returns the instances' writes to the damaged object, until that object's next drift. The dry run that tells an
+     * edit from a change by admission stores nothing, so it is no repair.
+     */
     private List<AuditedWrite> of(Drift drift, List<Drift> all) {
         Instant end = all.stream()
                 .filter(other ->
@@ -28,7 +31,7 @@ record Repairs(List<AuditedWrite> writes, Collection<String> agents) {
                 .orElse(Instant.MAX);
         return writes.stream()
                 .filter(write -> agents.contains(write.agent()))
-                .filter(write -> write.object().equals(drift.object()))
+                .filter(write -> write.object().equals(drift.object()) && !write.dryRun())
                 .filter(write -> !write.at().isBefore(drift.at()) && write.at().isBefore(end))
                 .toList();
     }
