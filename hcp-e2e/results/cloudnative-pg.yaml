@@ -1,10 +1,19 @@
 ---
 outcome: "PASSED"
-commit: "dc8519e0"
-inputs: "unknown"
-date: "2026-12-20"
+commit: "170f9c44"
+inputs: "9a390190115e5506"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 752
 figures:
-- "primary killed: all 483 acknowledged writes are there, the longest pause was 36.8 s; a base backup and 14 files of log in the object store; 4,015 writes, each listed through another replica: 0 stale; 19/s; slowest 30665 ms; 91 calls made again, while a standby took over; one tenant back at a moment between two writes after 106 s: the first is there, the second is not; its neighbour is as it was; one description, changed by one line, is served from PostgreSQL 15, PostgreSQL 18 and an etcd of its own"
+- "after the primary was killed, all 703 acknowledged writes were present, and writes\
+  \ had paused for at most 37.7 s; the object store held a base backup and 14 WAL\
+  \ files"
+- "all 4,015 writes were visible in the next list through another replica, at 29 writes/s;\
+  \ the slowest list took 1993 ms; 79 calls were retried; a standby took over during\
+  \ the run"
+- "restoring one tenant to a time between two writes took 81 s and kept only the first\
+  \ write; the other tenant was unaffected"
+- "specs that differ only in the datastore name ran on PostgreSQL 15, PostgreSQL 18\
+  \ and a dedicated etcd"
 problems: []

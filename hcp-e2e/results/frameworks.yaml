@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "6bda60d5"
-inputs: "unknown"
-date: "2026-12-24"
+commit: "ccc08e59"
+inputs: "1d18d114f3347989"
+date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 367
 figures:
-- "tenant ready after 10 s (Maven), 13 s (Quarkus), 10 s (Gradle), 17 s (Spring Boot, killed and started again)"
+- "a tenant was ready after 11 s (Maven), 10 s (Quarkus), 9 s (Gradle), 13 s (Spring\
+  \ Boot, killed and restarted during the creation)"
 problems: []
