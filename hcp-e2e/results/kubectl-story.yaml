@@ -1,11 +1,12 @@
 ---
-outcome: "PASSED"
-commit: "a61e2e72"
-inputs: "20991834cd135861"
+outcome: "FAILED"
+commit: "32eaaaaa"
+inputs: "cac4a34926e0e849"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 76
-figures:
-- "7 manifest changes were reconciled automatically; status and events matched the\
-  \ golden file, and no event was duplicated"
-problems: []
+seconds: 341
+figures: []
+problems:
+- "Failed: `manifestChanges_appliedWithKubectl_areReportedInStatusAndEvents`: Condition\
+  \ with Lambda expression in io.hcp.e2e.tenant.KubectlStoryE2E was not fulfilled\
+  \ within 5 minutes."
