@@ -1,5 +1,6 @@
 package io.hcp.testbed;
 
+import io.hcp.core.internal.files.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,12 +24,17 @@ public final class Kubectl implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private final Path program = Programs.provide("kubectl");
+
+    /** Has the kubeconfig and kubectl's discovery cache, which would mislead it in the next cluster at this address. */
+    private final Path home;
+
     private final Path kubeconfig;
 
     /** Writes {@code kubeconfig}, which is YAML text, to a temporary file. */
     public Kubectl(String kubeconfig) {
         try {
-            this.kubeconfig = Files.writeString(Files.createTempFile("hcp-", ".kubeconfig"), kubeconfig);
+            this.home = Files.createTempDirectory("hcp-kubectl-");
+            this.kubeconfig = Files.writeString(home.resolve("kubeconfig"), kubeconfig);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -43,8 +49,7 @@ public final class Kubectl implements AutoCloseable {
     public CommandLine.Result run(Duration limit, String... arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString(), "--kubeconfig=" + kubeconfig));
         command.addAll(List.of(arguments));
-        return CommandLine.run(
-                limit, Map.of("HOME", kubeconfig.resolveSibling("").toString()), command);
+        return CommandLine.run(limit, Map.of("HOME", home.toString()), command);
     }
 
     /** Runs {@code kubectl apply} on YAML or JSON text. */
@@ -61,11 +66,11 @@ public final class Kubectl implements AutoCloseable {
         }
     }
 
-    /** Deletes the temporary kubeconfig file. */
+    /** Deletes the kubeconfig file and the cache. */
     @Override
     public void close() {
         try {
-            Files.deleteIfExists(kubeconfig);
+            FileTree.delete(home);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
