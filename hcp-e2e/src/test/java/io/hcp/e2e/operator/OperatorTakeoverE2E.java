@@ -31,6 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 class OperatorTakeoverE2E {
     private static final String PODS =
             "kubectl -n tenants get pods --no-headers -o custom-columns=':.metadata.uid,:.status.containerStatuses[*].containerID'";
+    private static final String SECRETS =
+            "kubectl -n tenants get secrets --no-headers -o custom-columns=':.metadata.uid,:.data' | sha256sum";
     private static final String PLAN =
             "kubectl -n hcp-system exec deployment/hcp-operator -- hcp-operator plan tenants";
     private static final List<String> TENANTS = List.of("full", "plain");
@@ -52,6 +54,7 @@ class OperatorTakeoverE2E {
                             .waitFor())
                     .isZero();
             String pods = terminal.run(PODS);
+            String secrets = terminal.run(SECRETS);
             Guide guide = new Guide("upgrading.md", terminal);
 
             String plans = guide.run("Hand tenants to the operator");
@@ -73,7 +76,10 @@ class OperatorTakeoverE2E {
             assertThat(terminal.run(PODS)).isEqualTo(pods);
             assertThat(AuditedRequests.of(cluster.auditLog(), OperatorRoles.NAME)
                             .objects())
-                    .allMatch(written -> written.matches("(events|rolebindings)/.*"));
+                    .allMatch(written -> written.matches("(events|rolebindings)/.*|secrets/(full|plain)-ca"));
+            assertThat(terminal.run(SECRETS))
+                    .as("only annotations of the CA Secrets may change")
+                    .isEqualTo(secrets);
             Set<String> written = objectsInside(terminal);
             written.removeAll(before);
             assertThat(written)
@@ -81,7 +87,7 @@ class OperatorTakeoverE2E {
                     .allSatisfy(line -> assertThat(plans).contains(line.split(" ", -1)[2]));
             Figure.publish(
                     reporter,
-                    "none of the %d pods of 2 tenants restarted; the operator wrote %d objects inside the tenants, all listed in the plan, and changed none of the tenants' objects in the under cluster"
+                    "none of the %d pods of 2 tenants restarted; the operator wrote %d objects inside the tenants, all listed in the plan, and in the under cluster it changed only the metadata of each tenant's CA Secret"
                             .formatted(pods.lines().count(), written.size()));
         }
     }
