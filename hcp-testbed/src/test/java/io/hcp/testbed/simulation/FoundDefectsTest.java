@@ -280,6 +280,15 @@ class FoundDefectsTest {
 
     @Test
     @Tag("remedy")
+    void member_lostDuringARotation_keepsItsNewClaimWhileItRestarts() {
+        assertThat(
+                        run(
+                                "2500054,THREE_MEMBERS,DELETE,ENCRYPT:0:20000,ROTATE:1494:60000,ROTATE:2575:0,FAULT:2901:300,LOSE_VOLUME:5389:1000,SNAPSHOT:631:60000,LOSE_VOLUME:2362:0,OLDER_COPY:6896:8000,BREAK_RELEASE:1777:3000,READ:3532:60000"))
+                .contains("remedy: delete an empty claim");
+    }
+
+    @Test
+    @Tag("remedy")
     void snapshot_ofATenantThatHasNotFinishedComingBack_isTaken() {
         assertThat(
                         run(

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Follows the remedies in the status of a tenant that does not become ready. */
 record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles snapshots) {
-    private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-([-a-z0-9]+))");
+    private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-[-a-z0-9]+)");
     private static final Pattern LAST_SNAPSHOT =
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the tenant's final snapshot.* delete the TenantSnapshot");
     private static final Pattern FAILED_OPERATION =
@@ -132,7 +132,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of(actions.calls().reEncrypt(process));
         }
         Matcher empty = EMPTY_CLAIM.matcher(problem);
-        if (empty.find() && world.etcdOfMember(empty.group(2)).isEmpty()) {
+        if (empty.find() && !hasData(empty.group(1))) {
             administrator.deleteWithPod(empty.group(1));
             return Optional.of("delete an empty claim");
         }
