@@ -1,12 +1,11 @@
 ---
-outcome: "FAILED"
-commit: "32eaaaaa"
-inputs: "cac4a34926e0e849"
+outcome: "PASSED"
+commit: "a1ce7384"
+inputs: "bb62f9382a2aa8b9"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 341
-figures: []
-problems:
-- "Failed: `manifestChanges_appliedWithKubectl_areReportedInStatusAndEvents`: Condition\
-  \ with Lambda expression in io.hcp.e2e.tenant.KubectlStoryE2E was not fulfilled\
-  \ within 5 minutes."
+seconds: 81
+figures:
+- "7 manifest changes were reconciled automatically; status and events matched the\
+  \ golden file, and no event was duplicated"
+problems: []

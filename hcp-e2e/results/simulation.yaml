@@ -1,10 +1,12 @@
 ---
-outcome: "PASSED"
-commit: "ea3ea42f"
-inputs: "aa7da316e54b1ff5"
+outcome: "FAILED"
+commit: "32eaaaaa"
+inputs: "b79b0766ec28e225"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 362
+seconds: 425
 figures:
-- "326 random histories ran in 6 minutes, and violated 0 invariants"
-problems: []
+- "301 random histories ran in 6 minutes, and violated 1 invariants"
+problems:
+- "Failed: `histories_random_keepTheInvariants`: Expecting empty but was: [\"the tenant\
+  \ does not converge (pod acme-etcd-)\"]"
