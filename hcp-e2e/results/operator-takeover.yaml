@@ -1,13 +1,12 @@
 ---
-outcome: "FAILED"
-commit: "32eaaaaa"
-inputs: "0e7855ddfea0b045"
+outcome: "PASSED"
+commit: "a1ce7384"
+inputs: "4010067b27baaa5a"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 512
-figures: []
-problems:
-- "Failed: `operator_tenantsOfTheFirstVersion_keepTheirPods`: Expecting all elements\
-  \ of: [\"rolebindings/hcp-operator\", \"secrets/full-ca\", \"secrets/plain-ca\"\
-  ] to match given predicate but these elements did not: [\"secrets/full-ca\", \"\
-  secrets/plain-ca\"]"
+seconds: 599
+figures:
+- "none of the 6 pods of 2 tenants restarted; the operator wrote 28 objects inside\
+  \ the tenants, all listed in the plan, and in the under cluster it changed only\
+  \ the metadata of each tenant's CA Secret"
+problems: []

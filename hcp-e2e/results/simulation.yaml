@@ -1,12 +1,10 @@
 ---
-outcome: "FAILED"
-commit: "32eaaaaa"
-inputs: "b79b0766ec28e225"
+outcome: "PASSED"
+commit: "ff13c565"
+inputs: "492a4bc1cccf0f33"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 425
+seconds: 360
 figures:
-- "301 random histories ran in 6 minutes, and violated 1 invariants"
-problems:
-- "Failed: `histories_random_keepTheInvariants`: Expecting empty but was: [\"the tenant\
-  \ does not converge (pod acme-etcd-)\"]"
+- "466 random histories ran in 6 minutes, and violated 0 invariants"
+problems: []
