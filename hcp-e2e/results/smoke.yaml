@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "0255ced8"
-inputs: "0e087bf62d86c1f0"
+commit: "322a53f8"
+inputs: "bbeae2653bec5b3c"
 date: "2026-12-29"
 hardware: "2 cores, 24 GiB"
-seconds: 304
+seconds: 289
 figures:
 - "during the rollout, 0 of 501 requests failed on new connections and 0 of 501 on\
   \ long-lived ones (1 declined and sent again)"
