@@ -69,8 +69,10 @@ final class NodeContacts {
          * a NetworkPolicy isolates cannot keep the node silent.
          */
         long dueIn(String namespace) {
-            boolean preferred = probedIn.map(last -> last.equals(namespace) == (missed == 0))
-                    .orElse(true);
+            boolean probedLast = probedIn.equals(Optional.of(namespace));
+            boolean staysAfterAnswer = missed == 0 && probedLast;
+            boolean takesOverAfterMiss = missed > 0 && !probedLast;
+            boolean preferred = probedIn.isEmpty() || staysAfterAnswer || takesOverAfterMiss;
             return preferred ? nextProbe : nextProbe + HEAD_START.toNanos();
         }
     }

@@ -39,8 +39,8 @@ public final class NodeFailover implements AutoCloseable {
     /** The uids of the replicas that were handled, each with the loss for which that happened. */
     private final Map<String, NodeContacts.Loss> handled = new ConcurrentHashMap<>();
 
-    /** The unanswered probes of each node so far. Their number selects the replica to probe. */
-    private final Map<String, Integer> misses = new ConcurrentHashMap<>();
+    /** For each node, the index of the replica to probe next, modulo the number of its replicas. */
+    private final Map<String, Integer> replicaToProbe = new ConcurrentHashMap<>();
 
     private volatile Optional<UnderCluster.Following> following = Optional.empty();
     private volatile boolean closed;
@@ -102,7 +102,7 @@ public final class NodeFailover implements AutoCloseable {
         scheduleTick();
         long now = time.nanoTime();
         List<String> nodes = pods.nodes();
-        misses.keySet().retainAll(Set.copyOf(nodes));
+        replicaToProbe.keySet().retainAll(Set.copyOf(nodes));
         nodes.stream()
                 .filter(node -> (reached || now - restUntil >= 0) && contacts.claim(node, cluster.namespace(), now))
                 .forEach(node -> cluster.later(Duration.ZERO, () -> probe(node)));
@@ -119,12 +119,12 @@ public final class NodeFailover implements AutoCloseable {
             boolean again = !replicas.isEmpty();
             while (again) {
                 long begun = time.nanoTime();
-                String address = replicas.get(misses.getOrDefault(node, 0) % replicas.size())
+                String address = replicas.get(replicaToProbe.getOrDefault(node, 0) % replicas.size())
                         .address()
                         .orElseThrow();
                 Endpoints.Handshake result = cluster.endpoints().handshake(address, NodeContacts.TIMEOUT);
                 if (result == Endpoints.Handshake.SILENT) {
-                    misses.merge(node, 1, Integer::sum);
+                    replicaToProbe.merge(node, 1, Integer::sum);
                 } else {
                     reached = true;
                 }

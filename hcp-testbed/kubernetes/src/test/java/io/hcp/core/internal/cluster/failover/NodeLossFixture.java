@@ -35,6 +35,12 @@ abstract class NodeLossFixture extends MaintainedPods {
         pass(Duration.ofSeconds(20));
     }
 
+    void pause(String tenant) {
+        String until = world.time().instant().plusSeconds(600).toString();
+        world.applyAsOther(
+                ClusterObject.named(Kind.TENANT, "tenants", tenant).withAnnotation("hcp.io/paused-until", until));
+    }
+
     Stream<PodView> pods(String tenant) {
         return world.objects().values().stream()
                 .filter(object -> object.kind().equals(Kind.POD))

@@ -7,8 +7,6 @@ import io.hcp.api.Condition;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.fake.UnderMachines;
@@ -201,10 +199,7 @@ class PodsFailoverTest extends NodeLossFixture {
     @Test
     void pausedTenant_isLeftAlone() {
         run(REDUNDANT);
-        world.applyAsOther(ClusterObject.named(Kind.TENANT, "tenants", "acme")
-                .withAnnotation(
-                        "hcp.io/paused-until",
-                        world.time().instant().plusSeconds(600).toString()));
+        pause("acme");
 
         world.machines().lose("b");
         pass(BEFORE_KUBERNETES);

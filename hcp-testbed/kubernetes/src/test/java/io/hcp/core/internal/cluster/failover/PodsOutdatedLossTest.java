@@ -55,6 +55,20 @@ class PodsOutdatedLossTest extends NodeLossFixture {
         assertThat(world.machines().statusWrites()).hasSize(before);
     }
 
+    @ParameterizedTest
+    @MethodSource("halfSecondsUntilTheWithdrawal")
+    void tenantPausedAtAnyMomentAfterALoss_isLeftAloneFromThenOn(int halfSeconds) {
+        run(REDUNDANT);
+        world.machines().lose("b");
+        pass(Duration.ofMillis(500).multipliedBy(halfSeconds));
+        int before = world.machines().statusWrites().size();
+
+        pause("acme");
+        pass(SOON);
+
+        assertThat(world.machines().statusWrites()).hasSize(before);
+    }
+
     @Test
     void operatorStallsAfterListingTheReplicas_nodeReturnsMeanwhile_changesNothing() {
         run(REDUNDANT);
