@@ -60,6 +60,9 @@ final class NodeContacts {
         /** The namespace whose replica was probed last. */
         private Optional<String> probedIn = Optional.empty();
 
+        /** When another namespace than {@link #probedIn} last offered to probe. */
+        private OptionalLong contestedAt = OptionalLong.empty();
+
         Contact(long now) {
             nextProbe = now;
         }
@@ -68,12 +71,13 @@ final class NodeContacts {
          * A node stays with the namespace that got an answer, and goes to another one after a miss. So a namespace that
          * a NetworkPolicy isolates cannot keep the node silent.
          */
-        long dueIn(String namespace) {
+        boolean isDueIn(String namespace, long now) {
             boolean probedLast = probedIn.equals(Optional.of(namespace));
+            boolean alone = contestedAt.isEmpty() || now - contestedAt.getAsLong() > PERIOD.toNanos();
             boolean staysAfterAnswer = missed == 0 && probedLast;
             boolean takesOverAfterMiss = missed > 0 && !probedLast;
-            boolean preferred = probedIn.isEmpty() || staysAfterAnswer || takesOverAfterMiss;
-            return preferred ? nextProbe : nextProbe + HEAD_START.toNanos();
+            boolean preferred = alone || staysAfterAnswer || takesOverAfterMiss;
+            return now - nextProbe >= (preferred ? 0 : HEAD_START.toNanos());
         }
     }
 
@@ -89,7 +93,10 @@ final class NodeContacts {
     synchronized boolean claim(String node, String namespace, long now) {
         Contact contact = contacts.computeIfAbsent(node, any -> new Contact(now));
         contact.neededAt = now;
-        boolean due = !contact.probing && now - contact.dueIn(namespace) >= 0;
+        if (contact.probedIn.filter(last -> !last.equals(namespace)).isPresent()) {
+            contact.contestedAt = OptionalLong.of(now);
+        }
+        boolean due = !contact.probing && contact.isDueIn(namespace, now);
         contact.probing |= due;
         return due;
     }
@@ -141,7 +148,7 @@ final class NodeContacts {
     /** Makes the next probe of each answering node due, so that {@link #confirms} need not wait for its period. */
     synchronized void hurry(long now) {
         contacts.values().stream()
-                .filter(contact -> contact.answeredAt.isPresent() && contact.missed == 0)
+                .filter(contact -> contact.answeredAt.isPresent() && contact.missed == 0 && contact.nextProbe - now > 0)
                 .forEach(contact -> contact.nextProbe = now);
     }
 

@@ -39,8 +39,8 @@ public final class NodeFailover implements AutoCloseable {
     /** The uids of the replicas that were handled, each with the loss for which that happened. */
     private final Map<String, NodeContacts.Loss> handled = new ConcurrentHashMap<>();
 
-    /** For each node, the index of the replica to probe next, modulo the number of its replicas. */
-    private final Map<String, Integer> replicaToProbe = new ConcurrentHashMap<>();
+    /** By node. */
+    private final Map<String, ProbeTargets> targets = new ConcurrentHashMap<>();
 
     private volatile Optional<UnderCluster.Following> following = Optional.empty();
     private volatile boolean closed;
@@ -102,30 +102,27 @@ public final class NodeFailover implements AutoCloseable {
         scheduleTick();
         long now = time.nanoTime();
         List<String> nodes = pods.nodes();
-        replicaToProbe.keySet().retainAll(Set.copyOf(nodes));
+        targets.keySet().retainAll(Set.copyOf(nodes));
         nodes.stream()
                 .filter(node -> (reached || now - restUntil >= 0) && contacts.claim(node, cluster.namespace(), now))
                 .forEach(node -> cluster.later(Duration.ZERO, () -> probe(node)));
         failOver();
     }
 
-    /**
-     * Stays with a replica that answers, and moves to the next after each miss. So replicas that hang, or that a
-     * NetworkPolicy isolates, do not keep their node looking lost.
-     */
     private void probe(String node) {
         try {
             List<WatchedPod> replicas = pods.servingOn(node);
+            ProbeTargets target = targets.computeIfAbsent(node, any -> new ProbeTargets());
             boolean again = !replicas.isEmpty();
             while (again) {
                 long begun = time.nanoTime();
-                String address = replicas.get(replicaToProbe.getOrDefault(node, 0) % replicas.size())
-                        .address()
-                        .orElseThrow();
-                Endpoints.Handshake result = cluster.endpoints().handshake(address, NodeContacts.TIMEOUT);
+                WatchedPod replica = target.next(replicas);
+                Endpoints.Handshake result =
+                        cluster.endpoints().handshake(replica.address().orElseThrow(), NodeContacts.TIMEOUT);
                 if (result == Endpoints.Handshake.SILENT) {
-                    replicaToProbe.merge(node, 1, Integer::sum);
+                    target.missed(replica);
                 } else {
+                    target.answered(replica);
                     reached = true;
                 }
                 if (!reached) {
@@ -179,10 +176,12 @@ public final class NodeFailover implements AutoCloseable {
         }
     }
 
-    /** Whether the latest probes still show the loss, and the tenant has not been paused or deleted. */
+    /** Whether this process may still act, the latest probes still show the loss, and the tenant is not paused or deleted. */
     private boolean isStillDue(WatchedPod pod, NodeContacts.Loss loss) {
         long now = time.nanoTime();
-        return contacts.confirms(loss, now - PROBE_VALIDITY.toNanos(), now)
+        return !closed
+                && !cluster.isBusy()
+                && contacts.confirms(loss, now - PROBE_VALIDITY.toNanos(), now)
                 && tenants.apply(pod.tenant()).isPresent();
     }
 

@@ -66,36 +66,56 @@ record ReplicaWithdrawal(UnderCluster cluster, Time time) {
                 || !stillDue.getAsBoolean()) {
             return Outcome.TRY_AGAIN;
         }
-        String node = pod.node().orElseThrow();
-        String message = "node " + node + " does not answer, while all other nodes do";
-        ClusterObject marked = cluster.objects()
-                .replacePodStatus(current.get().markedUnready(REASON, message, cluster.serverTime(time.instant())));
-        LOG.warn("took pod {} in namespace {} out of its Service: {}", pod.name(), cluster.namespace(), message);
-        ClusterObject asBefore = marked.with(current.get().object().object("status"), "status");
-        long deadline = time.nanoTime() + RECHECK_LIMIT.toNanos();
-        boolean undone = Poller.every(time, Duration.ofSeconds(1))
-                .before(deadline)
-                .retry(
-                        () -> undoIfLast(pod, workloads, asBefore),
-                        failure -> failure.retryable()
-                                && failure.kind() != ErrorKind.CONFLICT
-                                && !time.left(deadline).isZero());
-        if (undone) {
-            LOG.warn("put pod {} back into its Service, because no other replica is ready", pod.name());
+        ClusterObject marked = current.get().markedUnready(REASON, message(pod), cluster.serverTime(time.instant()));
+        try {
+            cluster.objects().replacePodStatus(marked);
+        } catch (HcpException e) {
+            if (isTransient(e)) {
+                undoIfLast(pod, workloads, current.get()); // The write may have taken effect.
+            }
+            throw e;
         }
+        LOG.warn("took pod {} in namespace {} out of its Service: {}", pod.name(), cluster.namespace(), message(pod));
+        undoIfLast(pod, workloads, current.get());
         return Outcome.DONE;
+    }
+
+    private static String message(WatchedPod pod) {
+        return "node " + pod.node().orElseThrow() + " does not answer, while all other nodes do";
+    }
+
+    private static boolean isTransient(HcpException failure) {
+        return failure.retryable() && failure.kind() != ErrorKind.CONFLICT;
     }
 
     /**
      * Across a partition, another process may have marked the other replicas at the same moment. Each process checks
      * after its own write, so at least one of them notices that.
      */
-    private boolean undoIfLast(WatchedPod pod, TenantWorkloads workloads, ClusterObject asBefore) {
-        boolean last = servingElsewhere(pod, workloads.replicas()).findAny().isEmpty();
-        if (last) {
-            cluster.objects().replacePodStatus(asBefore);
+    private void undoIfLast(WatchedPod pod, TenantWorkloads workloads, PodView before) {
+        long deadline = time.nanoTime() + RECHECK_LIMIT.toNanos();
+        boolean undone = Poller.every(time, Duration.ofSeconds(1))
+                .before(deadline)
+                .retry(
+                        () -> restoreIfLast(pod, workloads.replicas(), before),
+                        failure -> isTransient(failure) && !time.left(deadline).isZero());
+        if (undone) {
+            LOG.warn("put pod {} back into its Service, because no other replica is ready", pod.name());
         }
-        return last;
+    }
+
+    private boolean restoreIfLast(WatchedPod pod, List<PodView> replicas, PodView before) {
+        if (servingElsewhere(pod, replicas).findAny().isPresent()) {
+            return false;
+        }
+        Optional<ClusterObject> withdrawn = replicas.stream()
+                .filter(one -> one.uid().equals(pod.uid()))
+                .map(PodView::object)
+                .filter(one -> one.conditionMessage("Ready", "False").equals(Optional.of(message(pod))))
+                .findFirst();
+        withdrawn.ifPresent(one ->
+                cluster.objects().replacePodStatus(one.with(before.object().object("status"), "status")));
+        return withdrawn.isPresent();
     }
 
     private static Stream<WatchedPod> servingElsewhere(WatchedPod pod, List<PodView> replicas) {

@@ -86,6 +86,7 @@ class NodeContactsTest {
     @Test
     void claim_afterMisses_isLeftToAnotherNamespace() {
         missThreeTimes("a", 1);
+        assertThat(contacts.claim("a", "other", 5 * SECOND)).isFalse();
 
         assertThat(contacts.claim("a", "one", 7 * SECOND)).isFalse();
         assertThat(contacts.claim("a", "other", 7 * SECOND)).isTrue();
@@ -93,6 +94,20 @@ class NodeContactsTest {
 
     @Test
     void claim_notTakenByThePreferredNamespace_goesToAnother() {
+        assertThat(contacts.claim("a", "other", 4 * SECOND)).isTrue();
+    }
+
+    @Test
+    void claim_afterMissesOfTheOnlyNamespace_keepsThePeriod() {
+        missThreeTimes("a", 1);
+
+        assertThat(contacts.claim("a", "one", 6 * SECOND)).isTrue();
+    }
+
+    @Test
+    void hurry_overdueProbe_doesNotPostponeIt() {
+        contacts.hurry(4 * SECOND);
+
         assertThat(contacts.claim("a", "other", 4 * SECOND)).isTrue();
     }
 }

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PodsFailoverTest extends NodeLossFixture {
 
@@ -161,8 +163,9 @@ class PodsFailoverTest extends NodeLossFixture {
         assertThat(serving("acme")).doesNotContain(node);
     }
 
-    @Test
-    void lastReplica_othersWithdrawnAtTheSameMoment_isPutBack() {
+    @ParameterizedTest
+    @CsvSource({"0, DONE", "1, TRY_AGAIN"})
+    void lastReplica_othersWithdrawnAtTheSameMoment_isPutBack(int lostResponses, ReplicaWithdrawal.Outcome outcome) {
         run(REDUNDANT);
         WatchedPod replica = pods("acme")
                 .filter(pod -> pod.isReplica() && on("b").test(pod.object()))
@@ -170,6 +173,7 @@ class PodsFailoverTest extends NodeLossFixture {
                 .findFirst()
                 .orElseThrow();
         world.machines().lose("b");
+        operator.cluster.answerLate("replaceStatus Pod", lostResponses);
         // The handshake with another replica is the last request before the write.
         operator.cluster.podNetwork().cutOffFrom(probed -> {
             Stream.of("a", "c").forEach(this::withdrawAsOtherProcess);
@@ -177,7 +181,7 @@ class PodsFailoverTest extends NodeLossFixture {
         });
 
         assertThat(new ReplicaWithdrawal(operator.cluster, operator.cluster.time()).attempt(replica, () -> true))
-                .isEqualTo(ReplicaWithdrawal.Outcome.DONE);
+                .isEqualTo(outcome);
 
         assertThat(world.machines().statusWrites())
                 .filteredOn(write -> on("b").test(write.pod()))

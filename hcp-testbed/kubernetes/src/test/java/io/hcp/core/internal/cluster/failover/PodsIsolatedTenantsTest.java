@@ -7,6 +7,7 @@ import io.hcp.core.internal.cluster.view.PodView;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,5 +57,31 @@ class PodsIsolatedTenantsTest extends NodeLossFixture {
         pass(Duration.ofSeconds(20));
 
         assertOnlyAcmeFailsOver();
+    }
+
+    @Test
+    void isolatedTenantDeleted_otherTenantFailsOver() {
+        runWithSixIsolated();
+
+        operator.hcp.delete(ISOLATED + 0).await(LIMIT);
+
+        assertOnlyAcmeFailsOver();
+    }
+
+    @Test
+    void operatorBrieflyCutOff_otherTenantFailsOver() {
+        runWithSixIsolated();
+
+        operator.cluster.podNetwork().cutOffFrom(pod -> true);
+        pass(Duration.ofSeconds(3));
+        isolate();
+
+        assertOnlyAcmeFailsOver();
+    }
+
+    private void runWithSixIsolated() {
+        runBesideIsolated(6);
+        isolate();
+        pass(Duration.ofMinutes(1));
     }
 }

@@ -71,14 +71,30 @@ class PodsOutdatedLossTest extends NodeLossFixture {
 
     @Test
     void operatorStallsAfterListingTheReplicas_nodeReturnsMeanwhile_changesNothing() {
+        assertNothingChangedIfRightBeforeTheWrite(() -> {
+            world.time().advance(SOON);
+            world.machines().start("b");
+        });
+    }
+
+    @Test
+    void operatorOverloadedAfterListingTheReplicas_changesNothing() {
+        assertNothingChangedIfRightBeforeTheWrite(() -> operator.cluster.setBusy(true));
+    }
+
+    @Test
+    void operatorClosedAfterListingTheReplicas_changesNothing() {
+        assertNothingChangedIfRightBeforeTheWrite(operator.maintainer::close);
+    }
+
+    private void assertNothingChangedIfRightBeforeTheWrite(Runnable event) {
         run(REDUNDANT);
         int requests = operator.cluster.requests().size();
-        AtomicBoolean stalled = new AtomicBoolean();
+        AtomicBoolean happened = new AtomicBoolean();
         // The list is the first request of a withdrawal, and a handshake follows it.
         cutOffFrom(probed -> {
-            if (operator.cluster.requests().size() > requests && !stalled.getAndSet(true)) {
-                world.time().advance(SOON);
-                world.machines().start("b");
+            if (operator.cluster.requests().size() > requests && !happened.getAndSet(true)) {
+                event.run();
             }
             return false;
         });
@@ -86,7 +102,7 @@ class PodsOutdatedLossTest extends NodeLossFixture {
         world.machines().lose("b");
         pass(SOON.multipliedBy(3));
 
-        assertThat(stalled).isTrue();
+        assertThat(happened).isTrue();
         assertThat(world.machines().statusWrites()).isEmpty();
     }
 
