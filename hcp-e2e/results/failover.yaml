@@ -1,28 +1,28 @@
 ---
 outcome: "MISSED_GOAL"
-commit: "ed55dfbd"
-inputs: "2f65c727b841fe25"
-date: "2026-12-29"
+commit: "e0170321"
+inputs: "5960c16614289294"
+date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 2201
+seconds: 2117
 figures:
-- "etcd leader lost: on new connections 30 / 31 / 22 of 441 failed, the last in second\
-  \ 10 / 10 / 9; on long-lived connections 32 / 28 / 34 of 441 failed, the last in\
+- "etcd leader lost: on new connections 23 / 29 / 34 of 445 failed, the last in second\
+  \ 10 / 11 / 10; on long-lived connections 32 / 31 / 26 of 445 failed, the last in\
   \ second 10 / 10 / 10"
-- "node cut off: on new connections 45 / 48 / 75 of 441 failed, the last in second\
-  \ 9 / 10 / 16; on long-lived connections 68 / 140 / 103 of 441 failed, the last\
-  \ in second 43 / 54 / 37"
-- "node frozen: on new connections 123 / 261 / 126 of 441 failed, the last in second\
-  \ 38 / 51 / 39; on long-lived connections 262 / 268 / 206 of 441 failed, the last\
-  \ in second 44 / 53 / 38"
-- "node killed: on new connections 42 / 51 / 74 of 442 failed, the last in second\
-  \ 10 / 10 / 16; on long-lived connections 110 / 151 / 214 of 441 failed, the last\
+- "node cut off: on new connections 41 / 40 / 67 of 441 failed, the last in second\
+  \ 8 / 10 / 53; on long-lived connections 274 / 73 / 218 of 440 failed, the last\
   \ in second 44 / 44 / 44"
-- "API server hangs: on new connections 19 / 15 / 17 of 440 failed, the last in second\
-  \ 9 / 8 / 7; on long-lived connections 45 / 180 / 45 of 440 failed, the last in\
-  \ second 44 / 44 / 44"
+- "node frozen: on new connections 184 / 96 / 124 of 441 failed, the last in second\
+  \ 43 / 39 / 39; on long-lived connections 240 / 120 / 225 of 441 failed, the last\
+  \ in second 44 / 38 / 39"
+- "node killed: on new connections 41 / 42 / 67 of 441 failed, the last in second\
+  \ 48 / 10 / 42; on long-lived connections 74 / 275 / 110 of 440 failed, the last\
+  \ in second 44 / 44 / 44"
+- "API server hangs: on new connections 25 / 20 / 21 of 441 failed, the last in second\
+  \ 7 / 6 / 7; on long-lived connections 135 / 0 / 0 of 441 failed, the last in second\
+  \ 44 / 0 / 0"
 - "no acknowledged write and no watch event was lost"
 problems:
-- "`failover.goal-seconds` is 16.24, the goal is 12.0"
-- "`failover.goal-seconds` is 51.37, the goal is 12.0"
-- "`failover.goal-seconds` is 16.14, the goal is 12.0"
+- "`failover.goal-seconds` is 53.12, the goal is 12.0"
+- "`failover.goal-seconds` is 43.50, the goal is 12.0"
+- "`failover.goal-seconds` is 48.88, the goal is 12.0"
