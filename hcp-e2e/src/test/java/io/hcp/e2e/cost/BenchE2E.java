@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.runner.JitPriority;
 import io.hcp.testbed.bench.LocalBench;
 import io.hcp.testbed.bench.Ratio;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.TestReporter;
 
 @EndToEnd(
         name = "local-bench",
+        jit = JitPriority.NORMAL,
         method =
                 "Compares the start of a local tenant with a script that polls with curl, and P-256 certificates with kubeadm's RSA keys")
 class BenchE2E {

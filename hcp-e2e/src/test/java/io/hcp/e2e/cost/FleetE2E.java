@@ -24,6 +24,7 @@ import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.Checkout;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.runner.JitPriority;
 import io.hcp.e2e.support.pods.TenantPods;
 import io.hcp.e2e.support.pods.Tenants;
 import io.hcp.testbed.CommandLine;
@@ -55,6 +56,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EndToEnd(
         name = "fleet",
+        jit = JitPriority.NORMAL,
         method = "Compares the reported usage of six tenants with the kernel's counters and the load client")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -12,6 +12,7 @@ import io.hcp.e2e.load.TenantAccess;
 import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.runner.JitPriority;
 import io.hcp.e2e.support.pods.SharedCluster;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EndToEnd(
         name = "kamaji-adoption",
+        jit = JitPriority.NORMAL,
         method =
                 "Adopts a recorded Kamaji tenant with two nodes under load, hands it back, adopts and confirms it. Kamaji's operator does not run; needs `HCP_KAMAJI_FILES`")
 class AdoptionE2E {

@@ -17,4 +17,6 @@ public @interface EndToEnd {
 
     /** Whether it runs in a network namespace with only loopback, because its tenants have made-up addresses. */
     boolean isolated() default false;
+
+    JitPriority jit() default JitPriority.LOWEST;
 }

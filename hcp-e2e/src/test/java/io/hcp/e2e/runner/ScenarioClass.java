@@ -31,6 +31,10 @@ record ScenarioClass(Class<?> type) {
         return type.getAnnotation(EndToEnd.class).isolated();
     }
 
+    JitPriority jit() {
+        return type.getAnnotation(EndToEnd.class).jit();
+    }
+
     Suite suite() {
         return Suite.of(type);
     }

@@ -34,6 +34,7 @@ final class ScenarioRunner {
             return runIsolated(scenario);
         }
         System.out.println("== " + scenario.suite().id() + "/" + scenario.name() + ": " + scenario.method());
+        scenario.jit().apply();
         long start = System.nanoTime();
         ResultListener listener = new ResultListener();
         LauncherFactory.create()
