@@ -171,6 +171,8 @@ class FleetE2E {
                 asked.perSecond(),
                 asked.failures().size(),
                 asked.latency(0.99).toMillis()));
+        tell(text(
+                "the slowest 1 %% of the requests, by their second of %.0f: %s", seconds, asked.slowestBySecond(0.99)));
         assertThat(list.perSecond())
                 .as("reported request rate")
                 .isCloseTo(asked.perSecond(), withinShare(asked.perSecond()));

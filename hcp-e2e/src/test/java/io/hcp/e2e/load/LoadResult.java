@@ -5,6 +5,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -76,6 +79,15 @@ public record LoadResult(List<Sample> samples, Duration interval, int resent) {
     public Duration latency(double quantile) {
         List<Duration> sorted = succeeded().map(Sample::latency).sorted().toList();
         return sorted.isEmpty() ? Duration.ZERO : sorted.get((int) (quantile * (sorted.size() - 1)));
+    }
+
+    /** Counts the successful requests that were slower than a quantile, by the second in which they started. */
+    public SortedMap<Long, Long> slowestBySecond(double quantile) {
+        Duration limit = latency(quantile);
+        return succeeded()
+                .filter(sample -> sample.latency().compareTo(limit) > 0)
+                .collect(Collectors.groupingBy(
+                        sample -> sample.start().toSeconds(), TreeMap::new, Collectors.counting()));
     }
 
     /**
