@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +61,7 @@ class RotationE2E {
 
     @Test
     void everything_rotatedTwiceUnderLoad_losesNoRequest(TestReporter reporter) throws Exception {
+        SoftAssertions softly = new SoftAssertions();
         HostedControlPlanes hcp = TenantWithNodes.inPods(UNDER.cluster(), steps);
         try (TenantWithNodes tenant = new TenantWithNodes(UNDER.cluster(), hcp, ACME, UnaryOperator.identity())) {
             tenant.join(VERSION, List.of(VERSION, VERSION));
@@ -85,11 +87,12 @@ class RotationE2E {
                 Figure.publish(reporter, result + "; " + exec);
                 assertThat(failures).isEmpty();
                 result.failures().forEach(failure -> TenantWithNodes.tell(failure.toString()));
-                assertThat(exec.failedAtRestarts())
+                softly.assertThat(exec.failedAtRestarts())
+                        .as("failed execs during kubelet restarts")
                         .isLessThanOrEqualTo(Bounds.count("rotation.max-failed-execs-per-kubelet-restart")
                                 * steps.count(UPDATE_NODES)
                                 * tenant.workers().size());
-                assertThat(result.failures()).isEmpty();
+                softly.assertThat(result.failures()).isEmpty();
                 assertThat(load.watchFailures()).isEmpty();
                 load.assertNothingLost();
             }
@@ -102,6 +105,7 @@ class RotationE2E {
                     reporter,
                     "no node had to rejoin and no workload pod restarted; 3 of 3 replicas rejected the old certificates and tokens");
         }
+        softly.assertAll();
     }
 
     private String rotate(TenantWithNodes tenant, Load load, String former) throws Exception {
