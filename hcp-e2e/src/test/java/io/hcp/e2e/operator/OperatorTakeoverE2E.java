@@ -78,7 +78,7 @@ class OperatorTakeoverE2E {
                             .objects())
                     .allMatch(written -> written.matches("(events|rolebindings)/.*|secrets/(full|plain)-ca"));
             assertThat(terminal.run(SECRETS))
-                    .as("only annotations of the CA Secrets may change")
+                    .as("the uids and data of all Secrets")
                     .isEqualTo(secrets);
             Set<String> written = objectsInside(terminal);
             written.removeAll(before);
