@@ -1,14 +1,14 @@
 ---
-outcome: "FAILED"
-commit: "cfebda3c"
-inputs: "b55629cc5f1f4964"
-date: "2026-12-27"
+outcome: "PASSED"
+commit: "0afced10"
+inputs: "268ea5b69a98afc9"
+date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 1735
+seconds: 880
 figures:
-- "0 of 16129 requests failed on new connections and 1 of 85483 on long-lived ones\
-  \ (37 declined and sent again); of 2145 `exec` calls, 21 failed during kubelet restarts\
+- "0 of 7933 requests failed on new connections and 0 of 42041 on long-lived ones\
+  \ (19 declined and sent again); of 1323 `exec` calls, 4 failed during kubelet restarts\
   \ and 0 at other times"
-problems:
-- "Failed: `everything_rotatedTwiceUnderLoad_losesNoRequest`: Expecting actual: 21\
-  \ to be less than or equal to: 4"
+- "no node had to rejoin and no workload pod restarted; 3 of 3 replicas rejected the\
+  \ old certificates and tokens"
+problems: []
