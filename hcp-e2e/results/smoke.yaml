@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "322a53f8"
-inputs: "bbeae2653bec5b3c"
-date: "2026-12-29"
+commit: "dc2ee56e"
+inputs: "50f64e516141abcb"
+date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 289
+seconds: 301
 figures:
-- "during the rollout, 0 of 501 requests failed on new connections and 0 of 501 on\
-  \ long-lived ones (1 declined and sent again)"
-- "all 52 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 581 requests failed on new connections and 0 of 581 on\
+  \ long-lived ones (2 declined and sent again)"
+- "all 60 acknowledged writes were stored and reached all watches"
 problems: []
