@@ -44,26 +44,22 @@ class PodsOutdatedLossTest extends NodeLossFixture {
     @ParameterizedTest
     @MethodSource("halfSecondsUntilTheWithdrawal")
     void operatorOverloadedAtAnyMomentAfterALoss_changesNothingFromThenOn(int halfSeconds) {
-        run(REDUNDANT);
-        world.machines().lose("b");
-        pass(Duration.ofMillis(500).multipliedBy(halfSeconds));
-        int before = world.machines().statusWrites().size();
-
-        operator.cluster.setBusy(true);
-        pass(SOON);
-
-        assertThat(world.machines().statusWrites()).hasSize(before);
+        assertNothingChangedAfter(halfSeconds, () -> operator.cluster.setBusy(true));
     }
 
     @ParameterizedTest
     @MethodSource("halfSecondsUntilTheWithdrawal")
     void tenantPausedAtAnyMomentAfterALoss_isLeftAloneFromThenOn(int halfSeconds) {
+        assertNothingChangedAfter(halfSeconds, () -> pause("acme"));
+    }
+
+    private void assertNothingChangedAfter(int halfSecondsSinceTheLoss, Runnable event) {
         run(REDUNDANT);
         world.machines().lose("b");
-        pass(Duration.ofMillis(500).multipliedBy(halfSeconds));
+        pass(Duration.ofMillis(500).multipliedBy(halfSecondsSinceTheLoss));
         int before = world.machines().statusWrites().size();
 
-        pause("acme");
+        event.run();
         pass(SOON);
 
         assertThat(world.machines().statusWrites()).hasSize(before);
