@@ -14,10 +14,7 @@ public enum JitPriority {
     /** Keeps the compiler from starving the nodes of the test cluster, which share this machine's cores. */
     LOWEST(19),
 
-    /**
-     * For a scenario whose result depends on how fast or how cheaply this JVM runs. On a busy machine, the lowest
-     * priority leaves its code uncompiled for minutes.
-     */
+    /** The JVM's default, for a scenario whose result depends on this JVM's latency or CPU time. */
     NORMAL(0);
 
     private final int niceness;
