@@ -37,9 +37,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
         name = "maintain-instances",
         method =
                 "Stops and kills instances that share tenants, one of them an earlier version, on a real API server without kubelets")
+@TestMethodOrder(MethodOrderer.MethodName.class)
 class MaintainInstancesE2E {
     private static final String NAMESPACE = "maintained";
     private static final int TENANTS = 12;
@@ -67,16 +70,16 @@ class MaintainInstancesE2E {
     private static final Duration DISTURBED = Duration.ofMinutes(3);
     private static final List<String> AGENTS = List.of("one", "other", "earlier", "later");
 
-    private UnderApi under;
-    private StandInNode node;
-    private Plain plain;
-    private Path kubeconfig;
-    private KubernetesClient library;
+    private static UnderApi under;
+    private static StandInNode node;
+    private static Plain plain;
+    private static Path kubeconfig;
+    private static KubernetesClient library;
 
     private final List<String> figures = new ArrayList<>();
 
-    @BeforeEach
-    void start() throws IOException {
+    @BeforeAll
+    static void start() throws IOException {
         under = new UnderApi(AuditedWrite.policy(NAMESPACE));
         plain = new Plain(under.client(), NAMESPACE);
         plain.createNamespace();
@@ -89,8 +92,8 @@ class MaintainInstancesE2E {
         kubeconfig = Files.writeString(Files.createTempFile("hcp-", ".kubeconfig"), under.kubeconfig());
     }
 
-    @AfterEach
-    void stop() throws IOException {
+    @AfterAll
+    static void stop() throws IOException {
         node.close();
         library.close();
         under.close();
@@ -101,11 +104,11 @@ class MaintainInstancesE2E {
         System.out.println("  " + what);
     }
 
-    private Instance instance(String name, String classPath) {
+    private static Instance instance(String name, String classPath) {
         return Instance.start(classPath, kubeconfig, NAMESPACE, name);
     }
 
-    private Repairs repairs() {
+    private static Repairs repairs() {
         return new Repairs(AuditedWrite.all(under.auditLog()), AGENTS);
     }
 
@@ -117,7 +120,7 @@ class MaintainInstancesE2E {
         await().pollInterval(Duration.ofMillis(500)).atMost(limit).until(condition::getAsBoolean);
     }
 
-    private void create(List<String> tenants) {
+    private static void create(List<String> tenants) {
         long begun = System.nanoTime();
         tenants.forEach(tenant -> plain.write(tenant, 1));
         awaitAll(READY, () -> tenants.stream().allMatch(plain::isReady));
@@ -190,7 +193,7 @@ class MaintainInstancesE2E {
     /**
      * Returns the instances that repaired each tenant since the given time, and asserts that each tenant had only one.
      */
-    private Map<String, Set<String>> phase(String what, Mischief mischief, Instant since) {
+    private static Map<String, Set<String>> phase(String what, Mischief mischief, Instant since) {
         List<Drift> all = mischief.drifts();
         List<Drift> some =
                 all.stream().filter(drift -> drift.at().isAfter(since)).toList();
@@ -245,7 +248,7 @@ class MaintainInstancesE2E {
                 .isEqualTo(1));
     }
 
-    private void rest() {
+    private static void rest() {
         pass(TAKEOVER);
         SortedMap<String, String> before = plain.versions();
         Instant begun = Instant.now();
@@ -281,7 +284,7 @@ class MaintainInstancesE2E {
                             .map(AuditedWrite::agent))
                     .containsOnly("earlier"));
             // This version updates a PostgreSQL table that the first release has created.
-            assertThat(plans(List.of("old-postgresql")).get(0).touches()).isEmpty();
+            assertThat(plan("old-postgresql").touches()).isEmpty();
             assertNothingPlanned(tenants.stream()
                     .filter(tenant -> !tenant.equals("old-postgresql"))
                     .toList());
@@ -302,15 +305,15 @@ class MaintainInstancesE2E {
         Figure.publish(reporter, String.join("; ", figures));
     }
 
-    private List<Plan> plans(List<String> tenants) {
+    private static Plan plan(String tenant) {
         try (KubernetesClient beside = under.client("stand-in");
                 HostedControlPlanes hcp = MaintainingProcess.library(library, beside, NAMESPACE)) {
-            return tenants.stream().map(tenant -> hcp.plan(tenant)).toList();
+            return hcp.plan(tenant);
         }
     }
 
-    private void assertNothingPlanned(List<String> tenants) {
-        assertThat(plans(tenants)).allMatch(Plan::isEmpty);
+    private static void assertNothingPlanned(List<String> tenants) {
+        assertThat(tenants).map(MaintainInstancesE2E::plan).allMatch(Plan::isEmpty);
         tell("the plans of " + tenants.size() + " tenants that the earlier library made are empty");
     }
 
@@ -344,7 +347,7 @@ class MaintainInstancesE2E {
     /**
      * One instance checks each DataStore every ten minutes. Asserts that the two do not overwrite each other's results.
      */
-    private void checks(Instant begun) {
+    private static void checks(Instant begun) {
         Map<String, Long> writes = repairs().between(begun, Instant.now()).stream()
                 .filter(write -> write.object().startsWith("datastores/"))
                 .collect(Collectors.groupingBy(AuditedWrite::object, Collectors.counting()));
