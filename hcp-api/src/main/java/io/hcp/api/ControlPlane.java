@@ -27,10 +27,11 @@ import java.util.function.Consumer;
  * String kubeconfig = acme.kubeconfig(k -> k.user("ops").validFor(Duration.ofHours(1)));
  * }</pre>
  *
- * <p>A handle is thread-safe and does not need to be closed.
+ * <p>{@link #spec()} and {@link #operation()} are fixed when the handle is made. All other methods are live: each call
+ * reads the current state of the tenant with this name. A handle is thread-safe and does not need to be closed.
  */
 public interface ControlPlane {
-    /** Returns the most recently stored spec. */
+    /** Returns the spec as it was when this handle was made. Look the tenant up again for the current one. */
     TenantControlPlane spec();
 
     /**

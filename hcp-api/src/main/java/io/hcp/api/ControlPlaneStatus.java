@@ -11,7 +11,8 @@ import java.util.OptionalLong;
  *
  * @param ready whether the control plane is ready, as defined by {@link ControlPlane#awaitReady}
  * @param deleting whether its deletion has started
- * @param supervised whether this process monitors the components and restarts them when they exit
+ * @param supervised whether crashed components are restarted: by this process on the local backend, and always on the
+ *     Kubernetes backend. Condition {@link Condition#MAINTAINED} says whether a process reconciles the tenant
  * @param conditions the tenant's conditions, at most one of each type
  */
 public record ControlPlaneStatus(

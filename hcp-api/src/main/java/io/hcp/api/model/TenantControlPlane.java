@@ -1,5 +1,7 @@
 package io.hcp.api.model;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.InvalidSpecException;
 import java.util.Optional;
@@ -49,6 +51,22 @@ public abstract class TenantControlPlane implements WithTenantControlPlane {
      * @see <a href="https://kubernetes.io/docs/concepts/overview/working-with-objects/names/">Object names</a>
      */
     public abstract String name();
+
+    /**
+     * The namespace that the tenant is meant for, as in {@code metadata.namespace} of a manifest. The Kubernetes backend
+     * refuses a spec for another namespace than its own. The local backend ignores this field. It is not stored, so it
+     * is empty in the specs that a backend returns.
+     */
+    public abstract Optional<String> namespace();
+
+    /**
+     * The labels by which tenants can be selected. {@code apply} adds them to the stored labels, and only
+     * {@code update} removes labels. They are not copied to the tenant's pods. The prefix {@code hcp.io/} is reserved.
+     */
+    public abstract Map<String, String> labels();
+
+    /** The annotations of the tenant. They are stored like {@link #labels()}. */
+    public abstract Map<String, String> annotations();
 
     /** The release version of kube-apiserver, kube-controller-manager and kube-scheduler. */
     public abstract KubernetesVersion kubernetesVersion();
@@ -122,6 +140,20 @@ public abstract class TenantControlPlane implements WithTenantControlPlane {
      */
     public final TenantControlPlane withKubernetesVersion(String version) {
         return withKubernetesVersion(Texts.one(VERSION_PATH, KubernetesVersion::parse, version));
+    }
+
+    /** Returns a copy with one label added or replaced. */
+    public final TenantControlPlane withLabel(String key, String value) {
+        Map<String, String> changed = new LinkedHashMap<>(labels());
+        changed.put(key, value);
+        return withLabels(changed);
+    }
+
+    /** Returns a copy with one annotation added or replaced. */
+    public final TenantControlPlane withAnnotation(String key, String value) {
+        Map<String, String> changed = new LinkedHashMap<>(annotations());
+        changed.put(key, value);
+        return withAnnotations(changed);
     }
 
     /** Returns a copy in which {@code change} has been applied to the current {@link #controlPlane()}. */

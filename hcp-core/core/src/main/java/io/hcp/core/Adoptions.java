@@ -34,6 +34,7 @@ public final class Adoptions {
 
     /**
      * Returns the steps that {@link #start} would execute, and any failed preconditions. Changes nothing.
+     * {@link HostedControlPlanes#apply(Plan)} starts the adoption unless the plan is stale.
      *
      * @param wanted the desired spec, which must have the name of the Kamaji tenant. If the spec leaves the tenant id,
      *     an address, a port or an IP range unset, the value is taken from the running tenant
@@ -41,7 +42,8 @@ public final class Adoptions {
      *     depend on
      */
     public Plan plan(TenantControlPlane wanted) {
-        return of(wanted).plan(wanted);
+        TenantControlPlane spec = engine.accept(wanted);
+        return engine.previews().preview(() -> of(spec.name()).plan(spec), () -> start(spec));
     }
 
     /**
@@ -51,13 +53,14 @@ public final class Adoptions {
      * @throws HcpException if a precondition of the plan fails; nothing has been changed in that case
      */
     public Operation start(TenantControlPlane wanted) {
-        of(wanted).start(wanted);
+        TenantControlPlane spec = engine.accept(wanted);
+        of(spec.name()).start(spec);
         return engine.reconcileAnew(wanted.name());
     }
 
     /** Returns the steps that {@link #confirm} would execute, and any failed preconditions. Changes nothing. */
     public Plan planConfirm(String tenant) {
-        return of(tenant).planConfirm();
+        return engine.previews().preview(() -> of(tenant).planConfirm(), () -> confirm(tenant));
     }
 
     /**
@@ -79,11 +82,6 @@ public final class Adoptions {
     public Operation handBack(String tenant) {
         of(tenant).handBack();
         return engine.reconcileAnew(tenant);
-    }
-
-    private TenantAdoption of(TenantControlPlane desired) {
-        SpecValidator.checkNamed(desired, engine.backend().rules());
-        return of(desired.name());
     }
 
     private TenantAdoption of(String tenant) {

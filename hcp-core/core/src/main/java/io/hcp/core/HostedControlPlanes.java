@@ -1,5 +1,11 @@
 package io.hcp.core;
 
+import io.hcp.core.internal.engine.Updates;
+import java.util.function.UnaryOperator;
+import io.hcp.api.TenantWatch;
+import io.hcp.api.TenantSummary;
+import io.hcp.core.internal.engine.TenantQueries;
+import io.hcp.api.TenantEvent;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.Backend;
 import io.hcp.api.ControlPlane;
@@ -50,10 +56,12 @@ import java.util.function.Consumer;
 public final class HostedControlPlanes implements AutoCloseable {
     private final Engine engine;
     private final Maintenance maintenance;
+    private final TenantQueries queries;
 
     private HostedControlPlanes(Engine engine) {
         this.engine = engine;
         this.maintenance = new Maintenance(engine);
+        this.queries = new TenantQueries(List.of(engine.backend().directory()), engine.backend().time());
     }
 
     /** Opens the local backend with the defaults of {@link LocalOptions}. See {@link #local(Consumer)}. */
@@ -149,7 +157,7 @@ public final class HostedControlPlanes implements AutoCloseable {
 
     /**
      * Starts creating or updating a tenant to match a spec. The local backend also supervises the tenant's processes
-     * from then on.
+     * from then on. The spec replaces the stored one, so use {@link #update} if others change the tenant too.
      *
      * <p>A new tenant is visible to all processes when this method returns: {@link #get} finds it and {@link #delete}
      * removes it, even if the operation fails.
@@ -185,9 +193,31 @@ public final class HostedControlPlanes implements AutoCloseable {
     }
 
     /**
+     * Changes the stored spec of a tenant, without losing the changes of other clients. Never creates a tenant. Waits
+     * up to 15 minutes for a running operation on the tenant, and returns once the new spec is stored.
+     *
+     * @param change gets the stored spec. It is called again after a conflict, so it must have no side effects
+     * @return a handle; call {@link ControlPlane#awaitReady} to wait for the rollout
+     * @throws HcpException with kind {@code NOT_FOUND}, or as {@link #apply(TenantControlPlane)} does
+     */
+    public ControlPlane update(String name, UnaryOperator<TenantControlPlane> change) {
+        return new Updates(engine).update(name, change);
+    }
+
+    /**
+     * Returns the plan for changing a spec that {@link #get} has returned. Changes nothing.
+     *
+     * @throws HcpException with kind {@code PLAN_STALE} if the stored spec has changed since, or {@code NOT_FOUND}
+     */
+    public Plan planUpdate(TenantControlPlane current, UnaryOperator<TenantControlPlane> change) {
+        return new Updates(engine).plan(current, change);
+    }
+
+    /**
      * Starts executing exactly the given plan.
      *
-     * @param plan a result of {@link #plan(TenantControlPlane)} or {@link #plan(String)}
+     * @param plan a plan of a spec, an update or a reconcile; or one of a rotation, an upgrade or an adoption that this
+     *     instance has made
      * @throws HcpException as {@link #apply(TenantControlPlane)} does, or with kind {@code PLAN_STALE}, before any
      *     change, if planning again gives a different plan
      * @throws IllegalArgumentException for a deletion plan; pass those to {@link #delete(Plan)}
@@ -332,6 +362,21 @@ public final class HostedControlPlanes implements AutoCloseable {
         return new Upgrades(engine, tenant -> {});
     }
 
+    /** Returns the API for the snapshots in a directory. */
+    public Snapshots snapshots(SnapshotDirectory directory) {
+        return new Snapshots(this, directory);
+    }
+
+    /** Returns the API for the snapshots in a bucket. */
+    public Snapshots snapshots(SnapshotBucket bucket) {
+        return new Snapshots(this, bucket);
+    }
+
+    /** Returns the API for the datastores that tenants share. */
+    public SharedDataStores sharedDataStores() {
+        return new SharedDataStores(engine.backend().dataStores());
+    }
+
     /** Returns the API for adopting running tenants from Kamaji. */
     public Adoptions adoptions() {
         return new Adoptions(engine);
@@ -350,57 +395,46 @@ public final class HostedControlPlanes implements AutoCloseable {
      * with a warning in the log; {@link #get} reports the damage, and {@link #delete} removes the tenant.
      */
     public List<ControlPlane> list() {
-        return engine.list();
+        return list("");
+    }
+
+    /** Like {@link #list()}, for the tenants that match a selector such as {@code customer=acme,tier in (a,b)}. */
+    public List<ControlPlane> list(String selector) {
+        return engine.list(selector);
     }
 
     /**
-     * Registers a datastore for tenants to share; a tenant selects it with {@link DataStoreProfile#name()}. Blocking
-     * and idempotent. The spec is stored only after a connection test. The datastore must be available, accept the
-     * credentials in the {@code administrator} and {@code signer} secrets, isolate tenants from each other, and hold
-     * the data of the tenants that already use it.
-     *
-     * <p>On the local backend, a secret is a directory below {@code secrets} in the data directory, with one file per
-     * entry, and {@link LocalOptions#etcd} sets the etcd connector. On the Kubernetes backend, the Secrets and the
-     * stored spec are in the tenants' namespace, and {@link KubernetesBackend#etcd} sets the connector.
-     *
-     * @throws InvalidSpecException if the spec is invalid, or would disconnect tenants from their data
-     * @throws HcpException with kind {@code BLOCKED} and a remedy if the datastore is not fit for sharing,
-     *     {@code UNSUPPORTED} if no connector is configured, {@code LOCKED} if another caller is changing the
-     *     datastore, {@code PKI_DAMAGED}, {@code TIMEOUT} or {@code IO}
+     * Returns the status of the tenants that match a label selector, sorted by name. The empty selector matches all.
+     * The Kubernetes backend needs one request for every 500 tenants.
      */
+    public List<TenantSummary> summaries(String selector) {
+        return queries.summaries(selector);
+    }
+
+    /** Watches the tenants that match a label selector, until the watch or this instance is closed. */
+    public TenantWatch watch(String selector, Consumer<TenantEvent> listener) {
+        return queries.watch(selector, listener);
+    }
+
+    /** Same as {@link SharedDataStores#apply}. */
     @CanIgnoreReturnValue
     public SharedDataStore apply(DataStore wanted) {
-        return engine.backend().dataStores().apply(wanted);
+        return sharedDataStores().apply(wanted);
     }
 
-    /**
-     * Returns handles for all shared datastores, sorted by name.
-     *
-     * @throws HcpException with kind {@code RECORD_DAMAGED} or {@code IO}
-     */
+    /** Same as {@link SharedDataStores#list}. */
     public List<SharedDataStore> dataStores() {
-        return engine.backend().dataStores().all();
+        return sharedDataStores().list();
     }
 
-    /**
-     * Returns a handle for a shared datastore, or empty if {@link #apply(DataStore)} has not registered one with this
-     * name.
-     *
-     * @throws HcpException as {@link #dataStores} does
-     */
+    /** Same as {@link SharedDataStores#get}. */
     public Optional<SharedDataStore> dataStore(String name) {
-        return engine.backend().dataStores().find(name);
+        return sharedDataStores().get(name);
     }
 
-    /**
-     * Unregisters a shared datastore. The datastore itself is not changed, except that a PostgreSQL cluster created by
-     * {@link #apply(DataStore)} is deleted with its volumes.
-     *
-     * @throws HcpException with kind {@code BLOCKED} if tenants use the datastore or data kept from deleted tenants
-     *     would be lost, {@code NOT_FOUND} if the datastore does not exist, or as {@link #dataStores} does
-     */
+    /** Same as {@link SharedDataStores#delete}. */
     public void deleteDataStore(String name) {
-        engine.backend().dataStores().delete(name);
+        sharedDataStores().delete(name);
     }
 
     /**
@@ -484,6 +518,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      */
     @Override
     public void close() {
+        queries.close();
         maintenance.close();
         engine.close();
     }

@@ -130,7 +130,7 @@ public final class KubernetesBackend implements Backend {
         return "KubernetesBackend[namespace " + namespace + "]";
     }
 
-    EngineBackend open() {
+    ClusterBackend open() {
         Installer installer = new Installer(
                 new FabricInstallationObjects(client),
                 Time.system(),

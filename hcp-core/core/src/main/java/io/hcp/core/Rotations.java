@@ -42,11 +42,10 @@ public final class Rotations {
 
     /**
      * Returns the steps that {@link #start} would execute, and the API downtime that they would cause. Changes nothing.
-     * The plan is only a preview: {@code HostedControlPlanes.apply} rejects it, so call {@link #start} to run the
-     * rotation.
+     * {@link HostedControlPlanes#apply(Plan)} starts the rotation unless the plan is stale.
      */
     public Plan plan(String tenant, Rotation rotation) {
-        return of(tenant).plan(rotation);
+        return engine.previews().preview(() -> of(tenant).plan(rotation), () -> start(tenant, rotation));
     }
 
     /**

@@ -191,6 +191,7 @@ public final class SnapshotBucket extends SnapshotPlace {
      * @param keep how many snapshots to keep per tenant
      * @return the schedule; close it to stop
      */
+    @Override
     public SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep) {
         Supplier<List<SnapshotSchedule.Subject>> tenants =
                 SnapshotSchedule.tenants(this, new DeletionWatch(hcp, this), hcp.rotations()::keysChangedAt, recipient);
@@ -301,6 +302,16 @@ public final class SnapshotBucket extends SnapshotPlace {
         PrivateFiles.createDirectories(downloads);
         TemporarySnapshot.deleteAbandoned(downloads);
         return download(name, downloads.resolve(UUID.randomUUID() + "." + name));
+    }
+
+    @Override
+    TenantSnapshot verify(String name, String identity) {
+        Path file = fetch(name);
+        try {
+            return SnapshotFile.of(file, identity).verify();
+        } finally {
+            boolean unused = file.toFile().delete();
+        }
     }
 
     @Override

@@ -131,6 +131,7 @@ public final class SnapshotDirectory extends SnapshotPlace {
      * @return the schedule; close it to stop
      * @throws InvalidSpecException if an argument is invalid
      */
+    @Override
     public SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep) {
         Supplier<List<SnapshotSchedule.Subject>> tenants =
                 SnapshotSchedule.tenants(this, hcp::list, hcp.rotations()::keysChangedAt, recipient);
@@ -176,6 +177,11 @@ public final class SnapshotDirectory extends SnapshotPlace {
 
     Stream<SnapshotName> all() {
         return files().flatMap(file -> SnapshotName.of(file).stream());
+    }
+
+    @Override
+    TenantSnapshot verify(String name, String identity) {
+        return SnapshotFile.of(find(name), identity).verify();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.hcp.core;
 
+import io.hcp.api.TenantSnapshot;
+import java.time.Duration;
 import io.hcp.api.ControlPlane;
 import io.hcp.core.internal.gateway.SnapshotShelf;
 import io.hcp.core.internal.gateway.SnapshotShelf.Written;
@@ -15,6 +17,10 @@ import java.util.stream.Stream;
 
 /** Snapshot storage: the common base of {@link SnapshotDirectory} and {@link SnapshotBucket}. */
 abstract class SnapshotPlace {
+    abstract TenantSnapshot verify(String name, String identity);
+
+    abstract SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep);
+
     /**
      * Stores a snapshot. An interrupted write leaves nothing that looks like a complete snapshot.
      *

@@ -65,14 +65,14 @@ public final class Upgrades {
     }
 
     /**
-     * Returns the plan that {@link #start} would execute. Changes nothing. The plan is only a preview:
-     * {@code HostedControlPlanes.apply} rejects it, so call {@link #start} to run the upgrade.
+     * Returns the plan that {@link #start} would execute. Changes nothing. 
+     * {@link HostedControlPlanes#apply(Plan)} starts the upgrade unless the plan is stale.
      *
      * <p>{@link Plan#obstacles()} lists the preflight checks that failed. Image availability and cluster capacity are
      * not checked until the first step runs.
      */
     public Plan plan(String tenant, Upgrade upgrade) {
-        return of(tenant).plan(upgrade);
+        return engine.previews().preview(() -> of(tenant).plan(upgrade), () -> start(tenant, upgrade));
     }
 
     /**

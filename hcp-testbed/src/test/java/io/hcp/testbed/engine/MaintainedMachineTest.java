@@ -79,7 +79,7 @@ class MaintainedMachineTest {
         pass(Duration.ofSeconds(10));
 
         assertThat(status().ready()).isTrue();
-        assertThat(engine.list())
+        assertThat(engine.list(""))
                 .hasSize(2)
                 .allSatisfy(tenant -> assertThat(tenant.status().supervised()).isTrue());
     }
@@ -116,7 +116,7 @@ class MaintainedMachineTest {
         maintainer.start();
         pass(Duration.ofSeconds(10));
 
-        assertThat(engine.list()).isEmpty();
+        assertThat(engine.list("")).isEmpty();
         assertThat(world.tenants()).isEmpty();
     }
 

@@ -151,6 +151,32 @@ final class FakeUnderObjects implements ClusterObjects {
     }
 
     @Override
+    public ClusterObject createAsUser(ClusterObject object) {
+        return asUser("create", object, () -> world.api().create(object));
+    }
+
+    @Override
+    public ClusterObject replaceAsUser(ClusterObject object) {
+        return asUser("replace", object, () -> world.api().replace(object, false));
+    }
+
+    @Override
+    public void deleteAsUser(ClusterObject object) {
+        var unused = asUser("delete", object, () -> world.api().delete(object));
+    }
+
+    private <T> T asUser(String verb, ClusterObject object, Supplier<T> write) {
+        return ask(
+                verb,
+                object.kind(),
+                () -> cluster.read(() -> {
+                    synchronized (world) {
+                        return write.get();
+                    }
+                }));
+    }
+
+    @Override
     public ClusterObject replacePodStatus(ClusterObject pod) {
         return ask(
                 "replaceStatus",

@@ -1,5 +1,7 @@
 package io.hcp.core.internal.engine;
 
+import io.hcp.core.internal.spec.LabelSelector;
+import java.util.function.Consumer;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.Operation;
 import io.hcp.api.error.ErrorKind;
@@ -49,6 +51,7 @@ public final class Engine implements AutoCloseable {
     private final ExecutorService executor;
     private final ActiveTenants activeTenants = new ActiveTenants();
     private final Precedence precedence;
+    private final PreviewedPlans previews = new PreviewedPlans();
     private volatile boolean closed;
 
     /**
@@ -87,10 +90,18 @@ public final class Engine implements AutoCloseable {
 
     /** Returns the plan that would apply a spec. Changes nothing. */
     public Plan plan(TenantControlPlane desired) {
+        Request request = Request.apply(accept(desired));
+        return request.planning().apply(backend.tenant(desired.name())).plan();
+    }
+
+    /** Checks a spec's name and namespace, and returns the spec without the namespace. */
+    public TenantControlPlane accept(TenantControlPlane desired) {
         SpecValidator.checkNamed(desired, backend.rules());
-        return backend.tenant(desired.name())
-                .plan(new ChangeRequest.Apply(desired))
-                .plan();
+        return SpecChanges.inNamespace(desired, backend.namespace());
+    }
+
+    public PreviewedPlans previews() {
+        return previews;
     }
 
     /** Returns the plan that would reconcile a tenant with its stored spec. Changes nothing. */
@@ -117,8 +128,7 @@ public final class Engine implements AutoCloseable {
 
     /** Starts creating or updating a tenant to match a spec. */
     public ControlPlane apply(TenantControlPlane desired) {
-        SpecValidator.checkNamed(desired, backend.rules());
-        Execution execution = begin(Request.apply(desired));
+        Execution execution = begin(Request.apply(accept(desired)));
         return new Handle(this, execution.plan().wanted(), Optional.of(execution));
     }
 
@@ -129,8 +139,7 @@ public final class Engine implements AutoCloseable {
      * @throws HcpException with kind {@code BLOCKED} if a tenant of this name exists
      */
     public ControlPlane create(TenantControlPlane desired) {
-        SpecValidator.checkNamed(desired, backend.rules());
-        Request request = Request.create(desired);
+        Request request = Request.create(accept(desired));
         EngineTenant tenant = backend.tenant(desired.name());
         request.requireAbsent(tenant); // Check this before begin(), which may cancel a reconcile of an existing tenant.
         Execution execution;
@@ -154,8 +163,8 @@ public final class Engine implements AutoCloseable {
         if (plan.kind() == PlanKind.DELETE) {
             throw new IllegalArgumentException("this plan deletes a tenant: pass it to delete(plan)");
         }
-        Execution execution = begin(Request.approved(plan));
-        return new Handle(this, execution.plan().wanted(), Optional.of(execution));
+        Operation operation = previews.start(plan).orElseGet(() -> begin(Request.approved(plan)));
+        return new Handle(this, operation.plan().wanted(), Optional.of(operation));
     }
 
     /**
@@ -237,31 +246,23 @@ public final class Engine implements AutoCloseable {
         return backend.tenant(name).description().map(this::handle);
     }
 
-    /** Returns handles for all tenants, sorted by name. Skips tenants whose stored spec is damaged. */
-    public List<ControlPlane> list() {
-        return backend.tenants().stream()
-                .flatMap(name -> intactSpec(name).stream())
+    /** Returns handles for the tenants that match a label selector, sorted by name. Skips damaged specs. */
+    public List<ControlPlane> list(String selector) {
+        return backend.directory().specs(LabelSelector.parse(selector)).stream()
                 .map(this::handle)
                 .toList();
     }
 
-    private Optional<TenantControlPlane> intactSpec(String name) {
-        try {
-            return backend.tenant(name).description();
-        } catch (HcpException e) {
-            if (e.kind() != ErrorKind.RECORD_DAMAGED) {
-                throw e;
-            }
-            LOG.warn("skipping a tenant whose record is damaged: {}", e.getMessage());
-            return Optional.empty();
-        }
+    /** Returns whether this engine holds the tenant's lease. */
+    boolean holds(String name) {
+        return activeTenants.inspect(name, active -> active.lease().isPresent()).orElse(false);
     }
 
     private ControlPlane handle(TenantControlPlane spec) {
         return new Handle(this, spec, runningExecution(spec.name()).map(Operation.class::cast));
     }
 
-    private Optional<Execution> runningExecution(String name) {
+    Optional<Execution> runningExecution(String name) {
         return activeTenants.inspect(name, ActiveTenant::runningExecution).flatMap(Function.identity());
     }
 
@@ -280,14 +281,19 @@ public final class Engine implements AutoCloseable {
     }
 
     private Execution begin(Request request) {
+        return begin(request, plans -> {});
+    }
+
+    /** Starts an operation. {@code prepared} gets the object that holds its plans, before the first step runs. */
+    Execution begin(Request request, Consumer<Replanning> prepared) {
         SpecValidator.checkName(request.tenant());
-        Supplier<Execution> begin = () -> activeTenants.with(request.tenant(), active -> prepare(request, active));
+        Supplier<Execution> begin = () -> activeTenants.with(request.tenant(), active -> prepare(request, active, prepared));
         Execution execution = request.unasked() ? begin.get() : precedence.begin(request, begin);
         // Start only after the tenant's monitor is released, because a listener may call the engine.
         return execution.start();
     }
 
-    private Execution prepare(Request request, ActiveTenant active) {
+    private Execution prepare(Request request, ActiveTenant active, Consumer<Replanning> prepared) {
         String name = request.tenant();
         requireOpen();
         if (active.runningExecution().isPresent()) {
@@ -298,7 +304,7 @@ public final class Engine implements AutoCloseable {
         }
         boolean known = active.lease().isPresent();
         try {
-            return planned(request, active);
+            return planned(request, active, prepared);
         } catch (RuntimeException | Error e) {
             if (!known || isGone(e)) {
                 activeTenants.release(name);
@@ -318,7 +324,7 @@ public final class Engine implements AutoCloseable {
         return failure instanceof HcpException known && known.kind() == ErrorKind.NOT_FOUND;
     }
 
-    private Execution planned(Request request, ActiveTenant active) {
+    private Execution planned(Request request, ActiveTenant active, Consumer<Replanning> prepared) {
         EngineTenant tenant = backend.tenant(request.tenant());
         Lease lease = active.lease().orElseGet(() -> {
             Lease fresh = backend.acquire(request.tenant());
@@ -329,6 +335,7 @@ public final class Engine implements AutoCloseable {
         tenant.begins(lease, planned);
         OperationJournal journal = new OperationJournal(tenant.journal(), lease);
         Replanning replanning = new Replanning(request, tenant, lease, planned);
+        prepared.accept(replanning);
         String id = Ids.operation(backend.random());
         OperationLog log = new OperationLog(operations, request.tenant(), id, request.unasked());
         Execution execution = new Execution(

@@ -36,6 +36,15 @@ public interface EngineBackend extends ControlPlaneBackend {
         return List.of();
     }
 
+    /** Returns the namespace of this backend's tenants; empty if the backend has no namespaces. */
+    default Optional<String> namespace() {
+        return Optional.empty();
+    }
+
+    default TenantDirectory directory() {
+        return new PolledDirectory(this);
+    }
+
     @Override
     Lease acquire(String tenant);
 

@@ -1,5 +1,9 @@
 package io.hcp.core.internal.engine;
 
+import io.hcp.api.spi.ChangeRequest;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.TenantControlPlane;
+import java.util.function.Function;
 import io.hcp.api.Condition;
 import io.hcp.api.JoinToken;
 import io.hcp.api.TenantCertificate;
@@ -30,6 +34,22 @@ import java.util.concurrent.Executor;
 
 /** The engine's interface to one tenant: the public tenant SPI plus optional internal features. Thread-safe. */
 public interface EngineTenant extends TenantBackend {
+    /**
+     * Plans to apply a spec that depends on the stored one. The plan fails with kind {@code CONFLICT} rather than
+     * overwrite a change that another client makes after the read.
+     *
+     * @param desired computes the spec, with all labels and annotations. Its argument is the stored spec, or empty
+     *     for a new tenant
+     */
+    default PreparedPlan planChange(Function<Optional<TenantControlPlane>, TenantControlPlane> desired) {
+        return plan(new ChangeRequest.Apply(desired.apply(description())));
+    }
+
+    /** Returns the Kubernetes version of the API server that was started last, if the backend records it. */
+    default Optional<KubernetesVersion> servedVersion() {
+        return Optional.empty();
+    }
+
     /**
      * Plans restoring the tenant's data from a snapshot, or creating the tenant from the snapshot.
      *
@@ -191,4 +211,6 @@ public interface EngineTenant extends TenantBackend {
     default void write(List<TenantObject> objects) {
         throw ForeignBackend.unsupported("does not support writing objects to tenants");
     }
+
+
 }

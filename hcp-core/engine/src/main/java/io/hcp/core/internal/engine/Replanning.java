@@ -1,5 +1,7 @@
 package io.hcp.core.internal.engine;
 
+import io.hcp.api.model.TenantControlPlane;
+import java.util.concurrent.CompletableFuture;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.plan.PlanKind;
@@ -25,12 +27,35 @@ final class Replanning implements StepExecutor, Recovery {
     private volatile PreparedPlan planned;
     private volatile boolean begun;
     private int attempts;
+    private final CompletableFuture<Void> recorded = new CompletableFuture<>();
 
     Replanning(Request request, EngineTenant tenant, Lease lease, PreparedPlan planned) {
         this.request = request;
         this.tenant = tenant;
         this.lease = lease;
         this.planned = planned;
+        recordedUnlessPlanned();
+    }
+
+    private void recordedUnlessPlanned() {
+        if (planned.plan().steps().stream().noneMatch(step -> step.id().equals(StepTitles.RECORD))) {
+            recorded();
+        }
+    }
+
+    private void recorded() {
+        request = request.afterRecord();
+        recorded.complete(null);
+    }
+
+    /** Returns a future that completes once the operation's spec is stored. It never completes exceptionally. */
+    CompletableFuture<Void> whenRecorded() {
+        return recorded;
+    }
+
+    /** Returns the spec of the current plan. */
+    TenantControlPlane desired() {
+        return planned.plan().wanted();
     }
 
     @Override
@@ -38,6 +63,9 @@ final class Replanning implements StepExecutor, Recovery {
         String evidence = of.run(step, lease);
         // The PROVIDE step only fetches binaries, so it does not count as a change to the tenant.
         begun |= !step.id().equals(StepTitles.PROVIDE);
+        if (step.id().equals(StepTitles.RECORD)) {
+            recorded();
+        }
         if (step.id().equals(StepTitles.RESTORE)) {
             // The data is restored. If another plan is needed, it must only reconcile and not restore again.
             request = Request.reconcile(request.tenant());
@@ -56,6 +84,7 @@ final class Replanning implements StepExecutor, Recovery {
         other.ifPresent(work -> {
             Blockers.requireNone(work.plan().obstacles());
             planned = work;
+            recordedUnlessPlanned();
         });
         return other;
     }

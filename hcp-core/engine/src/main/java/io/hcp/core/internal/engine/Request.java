@@ -1,5 +1,7 @@
 package io.hcp.core.internal.engine;
 
+import java.util.function.UnaryOperator;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
@@ -25,7 +27,6 @@ import java.util.function.Function;
  * @param approved the plan that the caller approved, if any; it must still be current when execution starts
  * @param inProgress whether some steps may already have run
  * @param unasked whether this is a background reconcile, which any operation that a caller requests can cancel
- * @param isNew whether the tenant must not exist yet
  */
 record Request(
         String tenant,
@@ -35,60 +36,58 @@ record Request(
         Optional<Plan> approved,
         boolean inProgress,
         boolean unasked,
-        boolean isNew) {
+        Existence existence) {
     private static final Set<ErrorKind> MOVED = EnumSet.of(ErrorKind.INVALID_SPEC, ErrorKind.NOT_FOUND);
 
+    private Request(String tenant, PlanKind kind, Function<EngineTenant, PreparedPlan> planning) {
+        this(tenant, kind, () -> {}, planning, Optional.empty(), false, false, Existence.ANY);
+    }
+
+    /** Whether a request needs the tenant to exist. */
+    enum Existence {
+        ANY,
+        ABSENT,
+        PRESENT
+    }
+
+    /** Returns a request that replaces the spec, and adds its labels and annotations to the stored ones. */
     static Request apply(TenantControlPlane submitted) {
         return new Request(
                 submitted.name(),
                 PlanKind.APPLY,
-                () -> {},
-                tenant -> tenant.plan(new ChangeRequest.Apply(submitted)),
-                Optional.empty(),
-                false,
-                false,
-                false);
+                tenant -> tenant.planChange(stored -> TenantMetadata.merge(submitted, stored)));
     }
 
     /** Like {@link #apply}, but fails if the tenant exists. */
     static Request create(TenantControlPlane submitted) {
-        return apply(submitted).asNew();
+        return apply(submitted).requiring(Existence.ABSENT);
+    }
+
+    /** Returns a request that changes the stored spec. Each plan reads the spec and calls {@code change} again. */
+    static Request update(String name, UnaryOperator<TenantControlPlane> change) {
+        return new Request(
+                        name,
+                        PlanKind.APPLY,
+                        tenant -> tenant.planChange(stored -> change.apply(stored.orElseThrow(() -> missing(name)))))
+                .requiring(Existence.PRESENT);
+    }
+
+    private static HcpException missing(String name) {
+        return new HcpException(
+                ErrorKind.NOT_FOUND, "tenant \"" + name + "\" does not exist", "check the name, or create the tenant");
     }
 
     static Request reconcile(String name) {
-        return new Request(
-                name,
-                PlanKind.RECONCILE,
-                () -> {},
-                tenant -> tenant.plan(new ChangeRequest.Reconcile()),
-                Optional.empty(),
-                false,
-                false,
-                false);
+        return new Request(name, PlanKind.RECONCILE, tenant -> tenant.plan(new ChangeRequest.Reconcile()));
     }
 
     static Request reconcileInBackground(String name) {
-        return new Request(
-                name,
-                PlanKind.RECONCILE,
-                () -> {},
-                tenant -> tenant.plan(new ChangeRequest.Reconcile()),
-                Optional.empty(),
-                false,
-                true,
-                false);
+        Request same = reconcile(name);
+        return new Request(name, same.kind, same.confirm, same.planning, same.approved, false, true, same.existence);
     }
 
     static Request delete(String name) {
-        return new Request(
-                name,
-                PlanKind.DELETE,
-                () -> {},
-                tenant -> tenant.plan(new ChangeRequest.Delete()),
-                Optional.empty(),
-                false,
-                false,
-                false);
+        return new Request(name, PlanKind.DELETE, tenant -> tenant.plan(new ChangeRequest.Delete()));
     }
 
     static Request restore(String name, SnapshotSource snapshot) {
@@ -100,19 +99,20 @@ record Request(
                 Optional.empty(),
                 false,
                 false,
-                false);
+                Existence.ANY);
     }
 
     static Request approved(Plan plan) {
+        String name = plan.wanted().name();
         Request same = switch (plan.kind()) {
-            case APPLY -> apply(plan.wanted());
-            case RECONCILE -> reconcile(plan.wanted().name());
-            case DELETE -> delete(plan.wanted().name());
+            case APPLY -> new Request(name, PlanKind.APPLY, tenant -> tenant.planChange(stored -> plan.wanted()));
+            case RECONCILE -> reconcile(name);
+            case DELETE -> delete(name);
             case RESTORE ->
                 throw new IllegalArgumentException(
                         "a restore plan cannot be applied, because it does not contain the snapshot: call restore again");
         };
-        return new Request(same.tenant, same.kind, same.confirm, same.planning, Optional.of(plan), false, false, false);
+        return new Request(name, same.kind, same.confirm, same.planning, Optional.of(plan), false, false, same.existence);
     }
 
     /**
@@ -178,7 +178,7 @@ record Request(
         requireAbsent(backend);
         PreparedPlan planned = planned(backend);
         approved.filter(plan -> !isApproved(plan, planned.plan())).ifPresent(plan -> {
-            throw stale();
+            throw stale(tenant);
         });
         Blockers.requireNone(planned.plan().obstacles());
         return planned;
@@ -190,7 +190,7 @@ record Request(
         } catch (HcpException e) {
             // The spec was valid and the tenant existed when the plan was approved, so these errors mean that the plan
             // is stale.
-            throw approved.isPresent() && MOVED.contains(e.kind()) ? stale() : e;
+            throw approved.isPresent() && MOVED.contains(e.kind()) ? stale(tenant) : e;
         }
     }
 
@@ -206,16 +206,31 @@ record Request(
      * spec are compared.
      */
     Request begun() {
-        return new Request(tenant, kind, confirm, planning, approved, true, unasked, isNew);
+        return new Request(tenant, kind, confirm, planning, approved, true, unasked, existence);
     }
 
-    private Request asNew() {
-        return new Request(tenant, kind, confirm, planning, approved, inProgress, unasked, true);
+    /**
+     * Returns the request for the plans that follow once the spec is stored. An update must then neither repeat its
+     * change, nor overwrite a later change by another client, so it continues as a reconcile. A plan that the caller
+     * has approved no longer removes labels, because another client may have added them since.
+     */
+    Request afterRecord() {
+        if (existence == Existence.PRESENT) {
+            return reconcile(tenant);
+        }
+        return approved.filter(plan -> kind == PlanKind.APPLY)
+                .map(plan -> new Request(
+                        tenant, kind, confirm, apply(plan.wanted()).planning, approved, inProgress, unasked, existence))
+                .orElse(this);
+    }
+
+    private Request requiring(Existence required) {
+        return new Request(tenant, kind, confirm, planning, approved, inProgress, unasked, required);
     }
 
     /** Throws if this request creates a tenant and another request has already created it. */
     void requireAbsent(EngineTenant backend) {
-        if (!isNew || inProgress || backend.description().isEmpty()) {
+        if (existence != Existence.ABSENT || inProgress || backend.description().isEmpty()) {
             return;
         }
         if (isBeingDeleted(backend)) {
@@ -238,7 +253,7 @@ record Request(
         }
     }
 
-    private HcpException stale() {
+    static HcpException stale(String tenant) {
         return new HcpException(
                 ErrorKind.PLAN_STALE,
                 "tenant \"" + tenant + "\" has changed since the plan was created",

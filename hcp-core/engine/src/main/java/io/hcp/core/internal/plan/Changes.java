@@ -27,8 +27,8 @@ public final class Changes {
         if (stored.filter(desired::equals).isPresent()) {
             return List.of();
         }
-        SortedMap<String, String> before = stored.map(Documents::values).orElseGet(Collections::emptySortedMap);
-        SortedMap<String, String> after = Documents.values(desired);
+        SortedMap<String, String> before = stored.map(Changes::values).orElseGet(Collections::emptySortedMap);
+        SortedMap<String, String> after = values(desired);
         SortedMap<String, String> all = new TreeMap<>(before);
         all.putAll(after);
         NavigableSet<String> paths = new TreeSet<>(all.keySet());
@@ -43,5 +43,12 @@ public final class Changes {
     private static boolean hasPart(NavigableSet<String> paths, String group) {
         String next = paths.higher(group + ".");
         return next != null && next.startsWith(group + ".");
+    }
+
+    private static SortedMap<String, String> values(TenantControlPlane spec) {
+        SortedMap<String, String> values = Documents.values(spec);
+        spec.labels().forEach((key, value) -> values.put("metadata.labels[\"" + key + "\"]", value));
+        spec.annotations().forEach((key, value) -> values.put("metadata.annotations[\"" + key + "\"]", value));
+        return values;
     }
 }

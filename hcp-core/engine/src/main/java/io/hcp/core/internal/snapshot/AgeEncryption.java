@@ -1,5 +1,9 @@
 package io.hcp.core.internal.snapshot;
 
+import java.io.UncheckedIOException;
+import java.io.ByteArrayOutputStream;
+import java.io.ByteArrayInputStream;
+import java.util.Base64;
 import com.exceptionfactory.jagged.RecipientStanzaReader;
 import com.exceptionfactory.jagged.RecipientStanzaWriter;
 import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
@@ -42,6 +46,32 @@ public final class AgeEncryption {
                     pair.getPublic().toString(), new String(pair.getPrivate().getEncoded(), StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM does not support X25519", e);
+        }
+    }
+
+    /** Throws {@link InvalidSpecException} unless the text is a valid recipient. */
+    public static void requireRecipient(String recipient) {
+        String unused = encryptText("", recipient);
+    }
+
+    /** Encrypts a short text, and returns the result in Base64. */
+    public static String encryptText(String text, String recipient) {
+        ByteArrayOutputStream encrypted = new ByteArrayOutputStream();
+        try (OutputStream stream = encrypt(encrypted, recipient)) {
+            stream.write(text.getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Base64.getEncoder().encodeToString(encrypted.toByteArray());
+    }
+
+    /** Decrypts the result of {@link #encryptText}. */
+    public static String decryptText(String base64, String identity) {
+        try (InputStream stream = decrypt(
+                "the text", Channels.newChannel(new ByteArrayInputStream(Base64.getDecoder().decode(base64))), identity)) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException | IllegalArgumentException e) {
+            throw Unreadable.damaged("the text", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.snapshot;
 
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -72,7 +73,7 @@ public final class Restoration {
         if (submitted.name().equals(name)) {
             return submitted;
         }
-        return submitted
+        return TenantMetadata.forCopy(submitted)
                 .withName(name)
                 .withTenantId(Optional.empty())
                 .withNetworkProfile(network -> network.port(Optional.empty()).nodePort(Optional.empty()))

@@ -16,13 +16,15 @@ public final class AssignedEndpoint {
 
     /**
      * Returns whether the current spec equals the planned spec, ignoring fields that the plan's steps may have filled
-     * in.
+     * in. Labels and annotations are ignored too, because no step depends on them.
      *
      * @param found the current spec
      * @return false if another client has changed the spec
      */
     public static boolean isSame(TenantControlPlane found, TenantControlPlane planned) {
-        return found.withNetworkProfile(unpinned(found.networkProfile(), planned.networkProfile()))
+        return found.withLabels(planned.labels())
+                .withAnnotations(planned.annotations())
+                .withNetworkProfile(unpinned(found.networkProfile(), planned.networkProfile()))
                 .withAddons(unpinned(found.addons(), planned.addons()))
                 .equals(planned);
     }

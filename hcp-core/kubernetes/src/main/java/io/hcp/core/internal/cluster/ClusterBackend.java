@@ -1,5 +1,8 @@
 package io.hcp.core.internal.cluster;
 
+import io.hcp.core.internal.engine.TenantDirectory;
+import io.hcp.core.internal.cluster.client.NamespaceClient;
+import io.hcp.core.internal.cluster.client.ClusterDirectory;
 import io.hcp.api.Installation;
 import io.hcp.core.internal.cluster.controller.ClusterMaintenance;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
@@ -114,6 +117,21 @@ public final class ClusterBackend implements EngineBackend {
             new StatusView(tenant).certificateExpiry().ifPresent(moment -> expiries.put(tenant.name(), moment));
         }
         return expiries;
+    }
+
+    @Override
+    public Optional<String> namespace() {
+        return Optional.of(cluster.namespace());
+    }
+
+    @Override
+    public TenantDirectory directory() {
+        return new ClusterDirectory(cluster);
+    }
+
+    /** Returns the client that leaves all work in this namespace to the operator. */
+    public NamespaceClient client() {
+        return new NamespaceClient(cluster, time, random);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster;
 
+import java.util.function.Function;
 import io.hcp.api.Condition;
 import io.hcp.api.JoinToken;
 import io.hcp.api.TenantCertificate;
@@ -92,7 +93,7 @@ final class ClusterTenant implements EngineTenant {
     @Override
     public PreparedPlan plan(ChangeRequest request) {
         if (request instanceof ChangeRequest.Apply apply) {
-            return prepare(features.planning.toApply(apply.wanted()));
+            return planChange(stored -> apply.wanted());
         }
         if (request instanceof ChangeRequest.Delete) {
             return prepare(features.planning.toDelete());
@@ -100,6 +101,11 @@ final class ClusterTenant implements EngineTenant {
         StoredTenant stored = base.reader.read();
         reconciled = stored.resource();
         return prepare(features.planning.toReconcile(stored));
+    }
+
+    @Override
+    public PreparedPlan planChange(Function<Optional<TenantControlPlane>, TenantControlPlane> desired) {
+        return prepare(features.planning.toApply(desired));
     }
 
     @Override

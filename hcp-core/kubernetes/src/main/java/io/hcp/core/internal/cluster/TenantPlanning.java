@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster;
 
+import java.util.function.Function;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
@@ -39,9 +40,10 @@ record TenantPlanning(
         UpgradeObserver upgrade,
         DeletionPlanner deletion,
         Adopter adopter) {
-    ClusterPlan toApply(TenantControlPlane submitted) {
+    ClusterPlan toApply(Function<Optional<TenantControlPlane>, TenantControlPlane> desired) {
+        StoredTenant stored = inspected(reader.read());
+        TenantControlPlane submitted = desired.apply(stored.resource().map(TenantResource::spec));
         List<Problem> problems = SpecValidator.problems(submitted, ClusterRules.ALL);
-        StoredTenant stored = reader.read();
         if (!problems.isEmpty() && stored.before(submitted).isEmpty()) {
             // Report the problems in the spec as the user wrote it, before defaults are added.
             throw new InvalidSpecException(problems);
@@ -49,8 +51,12 @@ record TenantPlanning(
         return toSpec(PlanKind.APPLY, submitted, stored);
     }
 
-    private ClusterPlan toSpec(PlanKind kind, TenantControlPlane submitted, StoredTenant read) {
-        StoredTenant stored = provisioner.data().inspect() ? reader.read() : read;
+    /** Checks the datastore if the tenant has withdrawn keys, and reads the tenant again if that has corrected it. */
+    private StoredTenant inspected(StoredTenant read) {
+        return provisioner.data().inspect() ? reader.read() : read;
+    }
+
+    private ClusterPlan toSpec(PlanKind kind, TenantControlPlane submitted, StoredTenant stored) {
         return OpenAdoption.of(stored)
                 .map(open -> adopter.toApply(kind, submitted, open))
                 .orElseGet(() -> {
@@ -77,7 +83,7 @@ record TenantPlanning(
         return OpenAdoption.of(stored)
                 .map(adopter::toReconcile)
                 .orElseGet(() ->
-                        tenant.object().isDeleting() ? toDelete() : toSpec(PlanKind.RECONCILE, tenant.spec(), stored));
+                        tenant.object().isDeleting() ? toDelete() : toSpec(PlanKind.RECONCILE, tenant.spec(), inspected(stored)));
     }
     /** Returns the plan that a reconcile would execute if the key rotation {@code state} were started. */
     Plan withRotation(StoredTenant stored, RotationState state) {

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.machine;
 
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlaneStatus.ComponentStatus;
 import io.hcp.api.JoinToken;
@@ -114,6 +115,11 @@ final class MachineTenant implements EngineTenant {
     @Override
     public Optional<TenantControlPlane> description() {
         return gateways.records().read().map(stored -> stored.record().spec());
+    }
+
+    @Override
+    public Optional<KubernetesVersion> servedVersion() {
+        return gateways.records().read().flatMap(stored -> stored.record().servedVersion());
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.hcp.core.internal.spec.form;
 
+import java.util.Optional;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.model.KubernetesProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
@@ -19,13 +21,37 @@ public final class TenantSchema {
      */
     public static final String ID_IN_ETCD = "[a-z0-9][a-z0-9_-]{1,61}[a-z0-9]";
 
-    private static final ObjectCodec<TenantControlPlane, Draft> METADATA = codec(List.of(Field.required(
-                    "name",
-                    "Name of the tenant.",
-                    Codecs.text(Schema.label(40)),
-                    TenantControlPlane::name,
-                    (draft, name) -> draft.tenant.name(name))))
-            .ignoring(StoredObject.METADATA);
+    private static final Field<TenantControlPlane, Draft> NAME = Field.required(
+            "name",
+            "Name of the tenant.",
+            Codecs.text(Schema.label(40)),
+            TenantControlPlane::name,
+            (draft, name) -> draft.tenant.name(name));
+
+    /** The schema has only the name, because a CRD must not describe other fields of {@code metadata}. */
+    private static final ObjectCodec<TenantControlPlane, Draft> METADATA = codec(List.of(
+                    NAME,
+                    Field.optional(
+                            "namespace",
+                            "Namespace of the tenant.",
+                            Codecs.TEXT,
+                            TenantControlPlane::namespace,
+                            (draft, namespace) -> draft.tenant.namespace(
+                                    Optional.of(namespace).filter(name -> !name.isEmpty()))),
+                    Field.map(
+                            "labels",
+                            "Labels of the tenant.",
+                            Codecs.TEXT,
+                            TenantControlPlane::labels,
+                            (draft, labels) -> draft.tenant.labels(TenantMetadata.ofUser(labels))),
+                    Field.map(
+                            "annotations",
+                            "Annotations of the tenant.",
+                            Codecs.TEXT,
+                            TenantControlPlane::annotations,
+                            (draft, annotations) -> draft.tenant.annotations(TenantMetadata.ofUser(annotations)))))
+            .ignoring(StoredObject.METADATA)
+            .limited(all -> codec(List.of(NAME)).schema());
 
     private static final ObjectCodec<TenantControlPlane, Draft> KUBERNETES = new ObjectCodec<>(
             Draft::new,

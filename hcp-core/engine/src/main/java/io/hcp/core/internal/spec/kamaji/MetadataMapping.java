@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.kamaji;
 
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,13 +37,6 @@ final class MetadataMapping {
 
     private static final String LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration";
 
-    /**
-     * Matches the labels with which Helm and GitOps tools track their objects. These labels are not copied, because the
-     * tools prune a labelled object that is not in their source.
-     */
-    private static final Pattern TRACKING = Pattern.compile(
-            "app\\.kubernetes\\.io/(?:instance|managed-by)|(?:[a-z]+\\.toolkit\\.fluxcd\\.io|argocd\\.argoproj\\.io|applyset\\.kubernetes\\.io|kapp\\.k14s\\.io)/.*");
-
     private MetadataMapping() {}
 
     /** Returns the metadata to print with the converted spec. */
@@ -69,7 +63,7 @@ final class MetadataMapping {
     private static Map<String, Object> labels(Translation translation) {
         Map<String, Object> labels = new TreeMap<>();
         translation.source.map("metadata.labels").forEach((key, value) -> {
-            if (TRACKING.matcher(key).matches()) {
+            if (TenantMetadata.isTracking(key)) {
                 translation.note(
                         "metadata.labels[" + key + "]",
                         "This label is left out: the tool that tracks objects by it could prune the new one.",

@@ -34,7 +34,8 @@ public final class Names {
         return QUALIFIED.matcher(text).matches();
     }
 
-    static boolean isLabelValue(String text) {
+    /** Returns whether a string is a valid value of a label. */
+    public static boolean isLabelValue(String text) {
         return LABEL_VALUE.matcher(text).matches();
     }
 

@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster.adoption;
 
+import io.hcp.core.internal.cluster.record.UserMetadata;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
@@ -54,8 +56,10 @@ public record ClusterAdoption(UnderCluster cluster, TenantResourceClient resourc
         Optional<TenantResource> planned = resource.known();
         if (planned.isPresent()) {
             edit(planned.get(), object -> {
+                TenantRecord stored = new TenantResource(object).record();
                 ClusterObject updated = TenantResource.with(
-                        object, new TenantResource(object).record().withSpec(plan.wanted()));
+                        UserMetadata.write(object, TenantMetadata.merge(submitted, Optional.of(stored.spec()))),
+                        stored.withSpec(plan.wanted()));
                 return AdoptionStage.of(object).equals(Optional.of(AdoptionStage.RETURNING))
                         ? AdoptionStage.ADOPTING.on(updated)
                         : updated;

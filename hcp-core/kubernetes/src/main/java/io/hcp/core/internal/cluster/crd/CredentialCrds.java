@@ -44,6 +44,11 @@ final class CredentialCrds {
                         .with("default", "1h")
                         .withDescription("Lifetime of the credential once it is issued, from " + shortest
                                 + " to 720h. Defaults to 1h."));
+        spec.put(
+                "recipient",
+                RequestCrds.recipient()
+                        .withDescription(
+                                "Public key (age recipient). If set, the credential is also delivered in status.encrypted, for clients that may not read Secrets."));
         return spec;
     }
 
@@ -54,6 +59,10 @@ final class CredentialCrds {
                 "message",
                 TEXT.withDescription("Human-readable description of the current problem, if any, and its remedy."));
         status.put("secretName", TEXT.withDescription("Name of the Secret that contains the credential."));
+        status.put(
+                "encrypted",
+                TEXT.withDescription(
+                        "Entries of the Secret as a JSON object, encrypted with age for spec.recipient, in Base64."));
         status.put("expiresAt", RequestCrds.moment("Time at which the credential expires."));
         status.put("observedUid", TEXT.withDescription("UID of this object when the credential was issued."));
         status.put("tenantUid", TEXT.withDescription("UID of the TenantControlPlane that issued the credential."));

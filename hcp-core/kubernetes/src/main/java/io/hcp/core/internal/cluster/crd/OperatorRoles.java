@@ -37,6 +37,7 @@ public final class OperatorRoles {
                 Roles.role(NAME, cluster()),
                 Roles.role(TENANTS, namespace()),
                 Roles.role(NAME + "-usage", Roles.usage()),
+                Roles.role(NAME + "-client", Roles.client()),
                 Roles.view(NAME + "-view"),
                 Roles.edit(NAME + "-edit"));
     }

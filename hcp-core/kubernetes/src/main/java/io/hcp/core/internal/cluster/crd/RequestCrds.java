@@ -228,7 +228,7 @@ final class RequestCrds {
         return Schema.label(40).withDescription("Name of the TenantControlPlane, in the same namespace.");
     }
 
-    private static Schema recipient() {
+    static Schema recipient() {
         return Schema.text("age1[a-z0-9]+", LONGEST_RECIPIENT)
                 .withDescription("Public key (age recipient) with which snapshots are encrypted. It is not a secret.");
     }

@@ -34,8 +34,18 @@ final class Roles {
                 role("hcp-tenants", namespace()),
                 role("hcp-usage", usage()),
                 role("hcp-databases", databases()),
+                role("hcp-client", client()),
                 view("hcp-view"),
                 edit("hcp-edit"));
+    }
+
+    /** Returns the permissions of an {@code OperatorClient} in a namespace with tenants. They include no Secrets. */
+    static Rule[] client() {
+        return new Rule[] {
+            rule(TenantCrd.GROUP, List.of(TENANTS), List.of("get", "list", "watch", "create", "update", "delete")),
+            rule(TenantCrd.GROUP, RequestCrds.PLURALS, List.of("get", "list", "create")),
+            rule(TenantCrd.GROUP, CredentialCrds.PLURALS, List.of("get", "list", "create", "delete"))
+        };
     }
 
     static InstalledObject view(String name) {

@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster.credentials;
 
+import io.hcp.core.internal.yaml.JsonText;
+import io.hcp.core.internal.snapshot.AgeEncryption;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -129,8 +131,28 @@ record CredentialRequest(ClusterObject object) {
         return object.with(finalizers, "metadata", "finalizers");
     }
 
-    ClusterObject issued(TenantState tenant, Instant expiry) {
+    /** Returns the public key for which the credential is encrypted in the status, if the user has asked for that. */
+    Optional<String> recipient() {
+        return object.text("spec", "recipient");
+    }
+
+    /** Returns the encrypted credential that the status has. */
+    Optional<String> encrypted() {
+        return object.text(STATUS, "encrypted");
+    }
+
+    /** Encrypts the entries of this request's Secret for {@link #recipient}. */
+    Optional<String> encrypt(ClusterObject secret) {
+        Map<String, String> entries = new TreeMap<>();
+        secret.object("data")
+                .forEach((key, value) -> entries.put(
+                        key, new String(Base64.getDecoder().decode(value.toString()), StandardCharsets.UTF_8)));
+        return recipient().map(key -> AgeEncryption.encryptText(JsonText.write(entries), key));
+    }
+
+    ClusterObject issued(TenantState tenant, Instant expiry, Optional<String> encrypted) {
         Map<String, Object> status = new TreeMap<>();
+        encrypted.ifPresent(text -> status.put("encrypted", text));
         status.put("phase", "Issued");
         status.put("secretName", secretName());
         status.put("expiresAt", expiry.toString());

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.credentials;
 
+import io.hcp.core.internal.snapshot.AgeEncryption;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -48,7 +49,7 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
                             .formatted(request.tenant(), cluster.namespace()),
                     "create it, or request a credential for another tenant");
         } else if (request.isCurrent(state.get())) {
-            markIssued(request, state.get(), request.expiresAt().orElseThrow());
+            markIssued(request, state.get(), request.expiresAt().orElseThrow(), request.encrypted());
         } else {
             issue(request, state.get());
         }
@@ -68,6 +69,7 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
     }
 
     private void issue(CredentialRequest found, TenantState state) {
+        found.recipient().ifPresent(AgeEncryption::requireRecipient);
         Optional<ClusterObject> secret = cluster.objects().get(Kind.SECRET, found.secretName());
         if (secret.filter(other -> !isIssued(other)).isPresent()) {
             throw new HcpException(
@@ -79,15 +81,16 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
         AcceptedCredentials accepted = accepted(tenant);
         Optional<Instant> delivered = secret.flatMap(found::expiryOf);
         if (delivered.isPresent() && accepted.has(found)) {
-            if (!CredentialRequest.hasPresentKeys(secret.orElseThrow(), state)) {
+            ClusterObject current = secret.orElseThrow();
+            if (!CredentialRequest.hasPresentKeys(current, state)) {
                 // The tenant's keys were rotated, so deliver a new credential. The old credential stays valid until the
                 // rotation withdraws the keys that signed it.
                 IssuedCredential next =
                         new CredentialIssuer(cluster.pods(), tenant, found).issueAgain(now, delivered.get());
-                cluster.objects().delete(lease, secret.get());
-                cluster.objects().create(lease, found.secret(next, state));
+                cluster.objects().delete(lease, current);
+                current = cluster.objects().create(lease, found.secret(next, state));
             }
-            markIssued(found, state, delivered.get());
+            markIssued(found, state, delivered.get(), found.encrypt(current));
             return;
         }
         secret.ifPresent(outdated -> cluster.objects().delete(lease, outdated));
@@ -100,20 +103,20 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
         Instant latest = now.plus(request.validFor()).truncatedTo(ChronoUnit.SECONDS);
         Instant expiry = request.expiresAt().filter(latest::isAfter).orElse(latest);
         IssuedCredential credential = new CredentialIssuer(cluster.pods(), tenant, request).issue(now, expiry);
-        cluster.objects().create(lease, request.secret(credential, state));
-        markIssued(request, state, credential.expiry());
+        ClusterObject created = cluster.objects().create(lease, request.secret(credential, state));
+        markIssued(request, state, credential.expiry(), request.encrypt(created));
     }
 
     /**
      * Sets the request's phase to Issued. Also restores the finalizer and annotations, which {@code kubectl replace}
      * removes.
      */
-    private void markIssued(CredentialRequest request, TenantState tenant, Instant expiry) {
+    private void markIssued(CredentialRequest request, TenantState tenant, Instant expiry, Optional<String> encrypted) {
         ClusterObject marked = request.withMetadata(expiry);
         CredentialRequest stored = marked.equals(request.object())
                 ? request
                 : new CredentialRequest(cluster.objects().replace(lease, marked));
-        writeStatus(stored, stored.issued(tenant, expiry));
+        writeStatus(stored, stored.issued(tenant, expiry, encrypted));
     }
 
     private void finish(CredentialRequest request, Optional<ClusterObject> tenant) {

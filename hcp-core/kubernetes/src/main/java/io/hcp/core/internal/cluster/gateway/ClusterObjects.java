@@ -124,6 +124,19 @@ public interface ClusterObjects {
     ClusterObject replacePodStatus(ClusterObject pod);
 
     /**
+     * Creates a custom resource without a lease, as {@code kubectl create} does.
+     *
+     * @throws HcpException with kind {@code CONFLICT} if the name is taken, or {@code BLOCKED} if the CRD lacks a field
+     */
+    ClusterObject createAsUser(ClusterObject object);
+
+    /** Updates a custom resource without a lease, and otherwise like {@link #replace} and {@link #createAsUser}. */
+    ClusterObject replaceAsUser(ClusterObject object);
+
+    /** Deletes a custom resource without a lease, and otherwise like {@link #delete}. */
+    void deleteAsUser(ClusterObject object);
+
+    /**
      * Deletes an object, and its dependents in the background. Does nothing if the object is gone, or if its name now
      * belongs to another uid.
      *

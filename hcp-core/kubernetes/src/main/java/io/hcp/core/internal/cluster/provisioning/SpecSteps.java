@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.core.internal.cluster.record.UserMetadata;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.PerformanceProfile;
@@ -85,6 +87,9 @@ public record SpecSteps(
                 stores.tenants().enter(lease, context.plannedSpec());
             }
             if (resource.present().isEmpty()) {
+                if (context.plan().from().isPresent() && retentionNote().isEmpty()) {
+                    throw context.changedMeanwhile(); // The tenant was deleted after the plan was made.
+                }
                 cache.createTenant(
                         lease, firstRecord(context.plannedSpec(), context.plan().from()));
             } else {
@@ -125,12 +130,13 @@ public record SpecSteps(
     private ClusterObject updated(StepContext context, ClusterObject object) {
         TenantResource tenant = new TenantResource(object);
         TenantRecord stored = tenant.record(cache.caSecret());
-        if (!Optional.of(stored).equals(context.plan().from())
-                && !AssignedEndpoint.isSame(tenant.spec(), context.plannedSpec())) {
+        boolean alreadyStored = AssignedEndpoint.isSame(stored.spec(), context.plannedSpec())
+                && TenantMetadata.isSame(stored.spec(), context.plannedSpec());
+        if (!Optional.of(stored).equals(context.plan().from()) && !alreadyStored) {
             throw context.changedMeanwhile();
         }
         return TenantResource.with(
-                object,
+                UserMetadata.write(object, context.plannedSpec()),
                 stored.withSpec(AssignedEndpoint.beforeExposure(context.plannedSpec(), Optional.of(tenant.spec()))));
     }
 

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.record;
 
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -87,7 +88,7 @@ public record TenantResource(ClusterObject object) {
 
     /** Returns the spec, including the values that the library assigned, such as the tenant id and the address. */
     public TenantControlPlane spec() {
-        return SpecReader.read(TenantSchema.TENANT, AssignedFields.merge(object));
+        return UserMetadata.addTo(SpecReader.read(TenantSchema.TENANT, AssignedFields.merge(object)), object);
     }
 
     /**
@@ -334,12 +335,13 @@ public record TenantResource(ClusterObject object) {
 
     /** Returns the custom resource to create for a new tenant. */
     public static ClusterObject fresh(String namespace, TenantRecord record) {
-        return with(ClusterObject.named(Kind.TENANT, namespace, record.spec().name()), record);
+        ClusterObject named = ClusterObject.named(Kind.TENANT, namespace, record.spec().name());
+        return with(UserMetadata.write(named, record.spec()), record);
     }
 
     /**
      * Returns a copy of the object with the spec and the state annotation set from {@code record}, and with the
-     * library's finalizer. Other fields are kept.
+     * library's finalizer. Other fields are kept, including the user's labels and annotations.
      */
     public static ClusterObject with(ClusterObject object, TenantRecord record) {
         List<String> finalizers = new ArrayList<>(object.texts(METADATA, "finalizers"));
@@ -368,7 +370,7 @@ public record TenantResource(ClusterObject object) {
      */
     public static ClusterObject retaining(ClusterObject object, TenantControlPlane spec, Optional<String> kept) {
         return object.with(spec.tenantId().orElseThrow(), METADATA, ANNOTATIONS, RETAINED_ID)
-                .with(Documents.toJson(spec), METADATA, ANNOTATIONS, RETAINED_SPEC)
+                .with(Documents.toJson(TenantMetadata.strip(spec)), METADATA, ANNOTATIONS, RETAINED_SPEC)
                 .with(kept.orElse(null), METADATA, ANNOTATIONS, RETAINED_RECORD);
     }
 

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.snapshot;
 
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
@@ -153,7 +154,8 @@ public record RestoreSteps(
         }
         resource.edit(context.lease(), object -> {
             TenantResource tenant = new TenantResource(object);
-            if (!tenant.spec().equals(from.map(TenantRecord::spec).orElse(desired))) {
+            TenantControlPlane expected = from.map(TenantRecord::spec).orElse(desired);
+            if (!TenantMetadata.strip(tenant.spec()).equals(TenantMetadata.strip(expected))) {
                 throw context.changedMeanwhile();
             }
             return TenantResource.with(

@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster.state;
 
+import java.util.Map;
+import java.util.List;
 import io.hcp.api.Condition;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -29,12 +31,19 @@ public record StatusView(ClusterObject object) {
         return object.objects("status", "conditions").stream()
                 .filter(stored -> type.equals(stored.get("type")))
                 .findFirst()
-                .map(stored -> new Condition(
-                        type,
-                        Condition.Status.valueOf(
-                                String.valueOf(stored.get("status")).toUpperCase(Locale.ROOT)),
-                        String.valueOf(stored.get("reason")),
-                        String.valueOf(stored.get("message"))));
+                .map(StatusView::parse);
+    }
+
+    public List<Condition> conditions() {
+        return object.objects("status", "conditions").stream().map(StatusView::parse).toList();
+    }
+
+    private static Condition parse(Map<String, Object> stored) {
+        return new Condition(
+                String.valueOf(stored.get("type")),
+                Condition.Status.valueOf(String.valueOf(stored.get("status")).toUpperCase(Locale.ROOT)),
+                String.valueOf(stored.get("reason")),
+                String.valueOf(stored.get("message")));
     }
 
     public boolean isFalse(String type) {

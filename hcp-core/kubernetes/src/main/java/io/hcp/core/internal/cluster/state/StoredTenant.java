@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.state;
 
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -91,7 +92,7 @@ public record StoredTenant(
     /** Whether a spec differs from the one that was applied last, through the library or through kubectl. */
     public boolean isChangedBy(TenantControlPlane desired) {
         return isGone()
-                || resource.filter(tenant -> !tenant.spec().equals(desired)
+                || resource.filter(tenant -> !TenantMetadata.strip(tenant.spec()).equals(TenantMetadata.strip(desired))
                                 || tenant.object().generation()
                                         > tenant.object().observedGeneration())
                         .isPresent();

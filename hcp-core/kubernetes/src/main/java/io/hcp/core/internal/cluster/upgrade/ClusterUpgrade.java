@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.upgrade;
 
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.KubernetesVersion;
@@ -111,7 +112,7 @@ public record ClusterUpgrade(
             try (Lease lease = cluster.acquire(reader.names().tenant() + ".upgrade")) {
                 resource.edit(lease, object -> {
                     TenantResource present = new TenantResource(object);
-                    if (!present.spec().equals(tenantResource.spec())
+                    if (!TenantMetadata.strip(present.spec()).equals(TenantMetadata.strip(tenantResource.spec()))
                             || !object.uid().equals(tenantResource.object().uid())) {
                         throw resource.changedMeanwhile();
                     }

@@ -40,6 +40,9 @@ public final class FabricObjects implements ClusterObjects {
     private static final String FIELDS = "fieldSelector";
     private static final int PAGE = 500;
 
+    /** Makes the API server refuse a field that an older CRD lacks, instead of dropping it. */
+    private static final String STRICT = "?fieldValidation=Strict&";
+
     private final Rest rest;
     private final String namespace;
     private final BiConsumer<Duration, Runnable> later;
@@ -191,24 +194,40 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public ClusterObject replace(Lease lease, ClusterObject object) {
-        return put(() -> FabricLeases.check(lease), object, "");
+        return put(() -> FabricLeases.check(lease), object, "?");
     }
 
     @Override
     public ClusterObject replaceStatus(Lease lease, ClusterObject object) {
-        return put(() -> FabricLeases.check(lease), object, "/status");
+        return put(() -> FabricLeases.check(lease), object, "/status?");
     }
 
     @Override
     public ClusterObject replacePodStatus(ClusterObject pod) {
-        return put(() -> Permit.NONE, pod, "/status");
+        return put(() -> Permit.NONE, pod, "/status?");
     }
 
-    private ClusterObject put(Supplier<Permit> permit, ClusterObject object, String part) {
+    @Override
+    public ClusterObject createAsUser(ClusterObject object) {
+        Reply reply = rest.send("POST", path(object.kind(), "") + manager(STRICT), object.tree(), JSON);
+        return done(reply, "create", object.kind(), object.name());
+    }
+
+    @Override
+    public ClusterObject replaceAsUser(ClusterObject object) {
+        return put(() -> Permit.NONE, object, STRICT);
+    }
+
+    @Override
+    public void deleteAsUser(ClusterObject object) {
+        Optional<ClusterObject> unused = delete(Permit.NONE, object, Map.of());
+    }
+
+    private ClusterObject put(Supplier<Permit> permit, ClusterObject object, String suffix) {
         if (object.resourceVersion().isEmpty()) {
             throw neverRead(object);
         }
-        Reply reply = rest.send("PUT", path(object) + part + manager("?"), object.tree(), JSON, permit.get());
+        Reply reply = rest.send("PUT", path(object) + manager(suffix), object.tree(), JSON, permit.get());
         return done(reply.code() == 404 ? new Reply(409, reply.body()) : reply, "store", object.kind(), object.name());
     }
 
@@ -218,18 +237,18 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public Optional<ClusterObject> delete(Lease lease, ClusterObject object) {
-        return delete(lease, object, Map.of());
+        return delete(FabricLeases.check(lease), object, Map.of());
     }
 
     @Override
     public void end(Lease lease, ClusterObject pod, Duration grace) {
-        Optional<ClusterObject> unused = delete(lease, pod, Map.of("gracePeriodSeconds", grace.toSeconds()));
+        Optional<ClusterObject> unused = delete(FabricLeases.check(lease), pod, Map.of("gracePeriodSeconds", grace.toSeconds()));
     }
 
-    private Optional<ClusterObject> delete(Lease lease, ClusterObject object, Map<String, Object> options) {
+    private Optional<ClusterObject> delete(Permit permit, ClusterObject object, Map<String, Object> options) {
         Map<String, Object> preconditions = new LinkedHashMap<>();
         object.uid().ifPresent(uid -> preconditions.put("uid", uid));
-        Reply reply = delete(lease, path(object), preconditions, options);
+        Reply reply = delete(permit, path(object), preconditions, options);
         if (reply.code() == 404 || reply.code() == 409) {
             // The object is already gone, or was replaced by an object with another UID.
             return Optional.empty();
@@ -264,14 +283,13 @@ public final class FabricObjects implements ClusterObjects {
     @Override
     public void deleteUnchanged(Lease lease, ClusterObject object) {
         String version = object.resourceVersion().orElseThrow(() -> neverRead(object));
-        Reply reply = delete(lease, path(object), Map.of("resourceVersion", version), Map.of());
+        Reply reply = delete(FabricLeases.check(lease), path(object), Map.of("resourceVersion", version), Map.of());
         if (reply.code() != 404) {
             ClusterObject unused = done(reply, "delete", object.kind(), object.name());
         }
     }
 
-    private Reply delete(Lease lease, String path, Map<String, Object> preconditions, Map<String, Object> options) {
-        Permit permit = FabricLeases.check(lease);
+    private Reply delete(Permit permit, String path, Map<String, Object> preconditions, Map<String, Object> options) {
         Map<String, Object> body = new LinkedHashMap<>(options);
         body.put("apiVersion", "v1");
         body.put("kind", "DeleteOptions");

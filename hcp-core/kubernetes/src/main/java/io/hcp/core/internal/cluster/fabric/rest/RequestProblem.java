@@ -26,7 +26,11 @@ public final class RequestProblem {
             case 401 ->
                 blocked(problem, "configure the Kubernetes client with valid credentials for the under cluster");
             case 403 -> reply.isDeniedByRbac() ? blocked(problem, permissionsRemedy(namespace)) : refused(problem);
-            case 400, 405, 415, 422 -> refused(problem);
+            case 400 ->
+                reply.message().contains("strict decoding error")
+                        ? blocked(problem, "upgrade the operator and its CRDs to the version of this library")
+                        : refused(problem);
+            case 405, 415, 422 -> refused(problem);
             default ->
                 new HcpException(ErrorKind.IO, problem, "check that the API server of the under cluster is healthy");
         };
@@ -34,7 +38,7 @@ public final class RequestProblem {
 
     private static String permissionsRemedy(String namespace) {
         return "grant the user of the Kubernetes client ClusterRole hcp-tenants in namespace " + namespace
-                + " and ClusterRole hcp cluster-wide; install() creates both roles";
+                + " and ClusterRole hcp cluster-wide; install() creates both roles. An OperatorClient needs only hcp-client, which the chart calls hcp-operator-client";
     }
 
     private static HcpException refused(String problem) {

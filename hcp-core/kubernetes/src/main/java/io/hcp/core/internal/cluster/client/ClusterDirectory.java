@@ -1,0 +1,91 @@
+package io.hcp.core.internal.cluster.client;
+
+import io.hcp.core.internal.cluster.gateway.Watcher;
+import io.hcp.core.internal.cluster.record.UserMetadata;
+import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import java.net.URI;
+import io.hcp.api.TenantSummary;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.engine.TenantDirectory;
+import io.hcp.api.model.TenantControlPlane;
+import java.util.stream.Stream;
+import io.hcp.core.internal.cluster.state.StatusView;
+import java.util.Set;
+import java.util.Optional;
+import java.util.Map;
+import io.hcp.core.internal.spec.LabelSelector;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.api.Condition;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.api.TenantSummary.Phase;
+import java.util.List;
+
+/** Lists and watches the tenants of a namespace through their custom resources alone. */
+public record ClusterDirectory(UnderCluster cluster) implements TenantDirectory {
+    @Override
+    public List<TenantControlPlane> specs(LabelSelector selector) {
+        return list(selector)
+                .flatMap(object -> TenantDirectory.intact(() -> Optional.of(new TenantResource(object).spec())).stream())
+                .toList();
+    }
+
+    @Override
+    public List<TenantSummary> summaries(LabelSelector selector) {
+        return list(selector).map(ClusterDirectory::summary).toList();
+    }
+
+    private Stream<ClusterObject> list(LabelSelector selector) {
+        return cluster.objects().list(Kind.TENANT, selector.requiredLabels()).stream()
+                .filter(object -> selector.matches(UserMetadata.labels(object)));
+    }
+
+    @Override
+    public Runnable follow(Observer observer) {
+        // An informer retries for ever, so find a missing permission or CRD first.
+        var unused = cluster.objects().listMetadata(Kind.TENANT, Map.of());
+        UnderCluster.Following following = cluster.follow(Set.of(Kind.TENANT), new Watcher() {
+            @Override
+            public void seen(ClusterObject object) {
+                observer.seen(object.uid().orElse(""), summary(object));
+            }
+
+            @Override
+            public void gone(ClusterObject object) {
+                observer.gone(object.name());
+            }
+        });
+        return following::close;
+    }
+
+    static TenantSummary summary(ClusterObject object) {
+        StatusView status = new StatusView(object);
+        boolean reconciled = object.observedGeneration() >= object.generation()
+                && object.conditionMessage(Condition.RECONCILED, "True").isPresent()
+                && UpgradeState.inProgress(object).isEmpty();
+        return new TenantSummary(
+                Optional.of(object.namespace()),
+                object.name(),
+                UserMetadata.labels(object),
+                UserMetadata.annotations(object),
+                object.isDeleting() ? Phase.DELETING : phase(status.phase()),
+                status.isReady() && !object.isDeleting(),
+                reconciled && !object.isDeleting(),
+                object.text("status", "step"),
+                status.version().map(KubernetesVersion::parse),
+                (int) object.number("status", "replicas"),
+                (int) object.number("status", "readyReplicas"),
+                object.text("status", "endpoint").map(URI::create),
+                status.conditions());
+    }
+
+    private static Phase phase(String stored) {
+        return stored.isEmpty()
+                ? Phase.PENDING
+                : Stream.of(Phase.values())
+                        .filter(phase -> phase.name().equalsIgnoreCase(stored))
+                        .findFirst()
+                        .orElse(Phase.UNKNOWN);
+    }
+}

@@ -1,0 +1,86 @@
+package io.hcp.core.internal.cluster.client;
+
+import io.hcp.core.internal.cluster.record.UserMetadata;
+import java.util.function.UnaryOperator;
+import io.hcp.core.internal.spec.form.TenantSchema;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.cluster.record.RunningVersion;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.LinkedHashMap;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.spec.rules.ClusterRules;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.cluster.state.AcceptedSpecs;
+import io.hcp.core.internal.spec.AcceptedSpec;
+import java.util.List;
+
+/** Validates the specs that a client submits, and renders their custom resources as a user would write them. No I/O. */
+final class SubmittedSpecs {
+    private static final String SPEC = "spec";
+
+    private SubmittedSpecs() {}
+
+    static ClusterObject create(String namespace, TenantControlPlane spec) {
+        SpecValidator.check(ClusterDefaults.resolve(spec, Optional.empty()), ClusterRules.ALL);
+        return UserMetadata.write(ClusterObject.named(Kind.TENANT, namespace, spec.name()), spec)
+                .with(tree(spec), SPEC);
+    }
+
+    /** Returns the object with the changed fields. Other fields keep their notation, and defaults stay unset. */
+    static ClusterObject update(ClusterObject object, UnaryOperator<TenantControlPlane> change) {
+        TenantControlPlane stored = new TenantResource(object).spec();
+        TenantControlPlane desired = change.apply(stored);
+        if (!desired.equals(stored)) {
+            check(object, stored, desired);
+        }
+        return UserMetadata.write(object, desired)
+                .with(patch(object.object(SPEC), tree(stored), tree(desired)), SPEC);
+    }
+
+    private static void check(ClusterObject object, TenantControlPlane stored, TenantControlPlane desired) {
+        TenantResource tenant = new TenantResource(object);
+        Optional<TenantControlPlane> accepted = AcceptedSpecs.last(object).filter(any -> tenant.isBootstrapped());
+        TenantControlPlane resolved = ClusterDefaults.resolve(desired, accepted.or(() -> Optional.of(stored)));
+        SpecValidator.check(
+                resolved,
+                ClusterRules.ALL,
+                () -> accepted.stream()
+                        .map(spec -> new AcceptedSpec(spec, tenant.record().renderRevision()))
+                        .toList());
+        // The accepted spec may name a version that never ran, and going back from that version is allowed.
+        accepted.map(spec -> RunningVersion.of(tenant).map(spec::withKubernetesVersion).orElse(spec))
+                .map(spec -> desired.kubernetesVersion().equals(stored.kubernetesVersion())
+                        ? spec.withKubernetesVersion(desired.kubernetesVersion())
+                        : spec)
+                .ifPresent(spec -> SpecValidator.checkChange(spec, resolved));
+    }
+
+    private static Map<?, ?> tree(TenantControlPlane spec) {
+        return group(TenantSchema.TENANT.write(spec).get(SPEC));
+    }
+
+    /** Applies the difference between {@code before} and {@code after} to the fields that the author wrote. */
+    private static Map<Object, Object> patch(Map<?, ?> written, Map<?, ?> before, Map<?, ?> after) {
+        Map<Object, Object> patched = new LinkedHashMap<>(written);
+        patched.keySet().removeIf(field -> before.containsKey(field) && !after.containsKey(field));
+        after.forEach((field, value) -> {
+            if (!value.equals(before.get(field))) {
+                patched.put(
+                        field,
+                        value instanceof Map<?, ?> inner
+                                ? patch(group(written.get(field)), group(before.get(field)), inner)
+                                : value);
+            }
+        });
+        return patched;
+    }
+
+    private static Map<?, ?> group(@Nullable Object value) {
+        return value instanceof Map<?, ?> map ? map : Map.of();
+    }
+}
