@@ -1,5 +1,6 @@
 package io.hcp.core;
 
+import io.hcp.api.error.ErrorKind;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.TenantSnapshot;
@@ -177,6 +178,16 @@ public final class SnapshotDirectory extends SnapshotPlace {
 
     Stream<SnapshotName> all() {
         return files().flatMap(file -> SnapshotName.of(file).stream());
+    }
+
+    @Override
+    void requireStored(String name) {
+        if (!Files.exists(find(name))) {
+            throw new HcpException(
+                    ErrorKind.NOT_FOUND,
+                    directory + " has no snapshot \"" + name + "\"",
+                    "specify a snapshot that the directory lists");
+        }
     }
 
     @Override

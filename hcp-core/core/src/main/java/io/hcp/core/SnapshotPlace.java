@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Snapshot storage: the common base of {@link SnapshotDirectory} and {@link SnapshotBucket}. */
 abstract class SnapshotPlace {
+    /** Throws with kind {@code NOT_FOUND} if it is known without a request that the snapshot is missing. */
+    void requireStored(String name) {}
+
     abstract TenantSnapshot verify(String name, String identity);
 
     abstract SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep);

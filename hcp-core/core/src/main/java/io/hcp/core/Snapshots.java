@@ -59,11 +59,13 @@ public final class Snapshots {
      */
     @CanIgnoreReturnValue
     public TenantSnapshot verify(String snapshot, String identity) {
+        storage.requireStored(snapshot);
         return storage.verify(snapshot, identity);
     }
 
     /** Starts restoring a tenant, as {@link HostedControlPlanes#restore(String, SnapshotFile)} describes. */
     public ControlPlane restore(String tenant, String snapshot, String identity) {
+        storage.requireStored(snapshot);
         return storage.restore(hcp, tenant, snapshot, file -> SnapshotFile.of(file, identity));
     }
 

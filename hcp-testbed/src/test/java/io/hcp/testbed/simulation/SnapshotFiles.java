@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import io.hcp.testbed.fake.FakeBucket;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
 import io.hcp.core.HostedControlPlanes;
@@ -10,7 +11,6 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.files.FileTree;
 import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotSource;
-import io.hcp.testbed.bucket.MemoryBucket;
 import io.hcp.testbed.fake.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class SnapshotFiles implements AutoCloseable {
 
     private final Path path = Files.createTempDirectory("hcp-history-");
     private final Map<Path, Content> contents = new HashMap<>();
-    private final Optional<MemoryBucket> bucket;
+    private final Optional<FakeBucket> bucket;
     private int spools;
 
     /** A snapshot's file, its header, and the client writes that it contains. */
@@ -56,14 +56,14 @@ final class SnapshotFiles implements AutoCloseable {
     }
 
     SnapshotFiles(boolean inBucket) throws IOException {
-        this.bucket = Optional.of(new MemoryBucket()).filter(any -> inBucket);
+        this.bucket = Optional.of(new FakeBucket()).filter(any -> inBucket);
     }
 
     private SnapshotDirectory directory() {
         return SnapshotDirectory.at(path);
     }
 
-    private SnapshotBucket withNewSpool(MemoryBucket objects) {
+    private SnapshotBucket withNewSpool(FakeBucket objects) {
         return SnapshotBucket.in(objects, path.resolve("spool-" + spools++));
     }
 

@@ -18,7 +18,7 @@ final class ControllerLease {
     static HttpAnswer read(UnderWorld world, String tenant) {
         Instant now = world.time().instant();
         ClusterObject leader =
-                world.list(Kind.POD, new TenantNames(UnderWorld.NAMESPACE, tenant).replicaLabels()).stream()
+                world.list(Kind.POD, new TenantNames(world.namespace(), tenant).replicaLabels()).stream()
                         .filter(UnderBudgets::isReady)
                         .min(Comparator.comparing(FakeUnderNodes::begun))
                         .orElseThrow();

@@ -74,7 +74,7 @@ final class FakeEndpoints implements Endpoints {
         return world().list(Kind.SERVICE, Map.of()).stream()
                 .filter(service ->
                         service.text("spec", "clusterIP").filter(host::equals).isPresent()
-                                || host.equals(service.name() + "." + UnderWorld.NAMESPACE + SERVICE)
+                                || host.equals(service.name() + "." + world().namespace() + SERVICE)
                                 || (isAllowed(service)
                                         && service.objects("status", "loadBalancer", "ingress").stream()
                                                 .anyMatch(point -> host.equals(point.get("ip")))))

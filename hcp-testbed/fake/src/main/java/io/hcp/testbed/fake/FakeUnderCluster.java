@@ -164,6 +164,10 @@ public final class FakeUnderCluster implements UnderCluster {
         return dead;
     }
 
+    LostRequests lost() {
+        return lost;
+    }
+
     FakeProcessLease processLease() {
         return processLease;
     }
@@ -294,12 +298,12 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public String name() {
-        return "namespace " + UnderWorld.NAMESPACE + " of the simulated cluster";
+        return "namespace " + world.namespace() + " of the simulated cluster";
     }
 
     @Override
     public String namespace() {
-        return UnderWorld.NAMESPACE;
+        return world.namespace();
     }
 
     /**

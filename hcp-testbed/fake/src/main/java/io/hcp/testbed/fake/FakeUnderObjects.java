@@ -76,7 +76,7 @@ final class FakeUnderObjects implements ClusterObjects {
             note("watch", kind);
         }
         while (!condition.test(seen) && world.time().nanoTime() < deadline) {
-            world.time().pause(poll(world.time().nanoTime() - begun));
+            world.waiting().pause(poll(world.time().nanoTime() - begun));
             Optional<ClusterObject> now = readStored(kind, name);
             boolean unwatched = now.filter(
                             object -> object.label(ObjectMetadata.TENANT_LABEL).isEmpty())

@@ -6,7 +6,8 @@ import io.hcp.core.internal.cluster.ClusterBackend;
 import java.util.Random;
 
 /**
- * Runs the library's Kubernetes backend on a simulated under cluster (management cluster), for tests.
+ * Runs the library's Kubernetes backend on a simulated under cluster (management cluster), for tests of
+ * the library itself. Tests of applications use {@link FakeCluster}.
  *
  * <pre>{@code
  * UnderWorld world = new UnderWorld();

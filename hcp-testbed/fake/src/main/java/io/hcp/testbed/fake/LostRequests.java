@@ -12,6 +12,13 @@ final class LostRequests {
     private final Map<String, Integer> late = new HashMap<>();
 
     /** Makes the next matching requests time out without taking effect. */
+    private volatile boolean disconnected;
+
+    /** Sets whether all requests are lost. */
+    void setDisconnected(boolean lost) {
+        disconnected = lost;
+    }
+
     synchronized void ignore(String request, int times) {
         ignored.put(request, times);
     }
@@ -23,7 +30,7 @@ final class LostRequests {
 
     /** Executes a request, with the timeout that is scheduled for it, if any. */
     <T> T send(String request, Supplier<T> body) {
-        if (isNext(ignored, request)) {
+        if (disconnected || isNext(ignored, request)) {
             throw unanswered(request);
         }
         T answer = body.get();

@@ -35,7 +35,7 @@ public final class RunningApiServers {
     /** Returns the API servers of those ready replicas whose pods match the filter. */
     public List<FakeApiServer> ready(String tenant, Predicate<ClusterObject> filter) {
         synchronized (world) {
-            return world.list(Kind.POD, new TenantNames(UnderWorld.NAMESPACE, tenant).replicaLabels()).stream()
+            return world.list(Kind.POD, new TenantNames(world.namespace(), tenant).replicaLabels()).stream()
                     .filter(UnderBudgets::isReady)
                     .filter(filter)
                     .flatMap(pod -> of(pod).stream())

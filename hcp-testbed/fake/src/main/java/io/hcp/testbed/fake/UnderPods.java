@@ -153,7 +153,7 @@ public final class UnderPods {
         if (world.entries().all(Kind.EVENT).stream()
                 .noneMatch(event -> event.name().equals(name))) {
             world.entries()
-                    .place(ClusterObject.named(Kind.EVENT, UnderWorld.NAMESPACE, name)
+                    .place(ClusterObject.named(Kind.EVENT, world.namespace(), name)
                             .with(Long.toString(world.entries().next()), "metadata", "resourceVersion")
                             .with(Map.of("kind", kind.name(), "name", owner), "involvedObject")
                             .with("Warning", "type")

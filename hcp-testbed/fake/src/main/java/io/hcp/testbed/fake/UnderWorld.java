@@ -1,5 +1,6 @@
 package io.hcp.testbed.fake;
 
+import io.hcp.core.internal.time.Time;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -37,6 +38,8 @@ public final class UnderWorld {
     static final String NAMESPACE = "tenants";
 
     private final VirtualTime time;
+    private final String namespace;
+    private volatile Time waiting;
     private final AtomicInteger opened = new AtomicInteger();
     private final UnderEntries entries = new UnderEntries();
     private final Map<String, FakeUnderLease> leases = new TreeMap<>();
@@ -58,16 +61,18 @@ public final class UnderWorld {
 
     /** Creates an empty namespace. */
     public UnderWorld() {
-        this(new VirtualTime(), Optional.empty(), "uid-of-namespace");
+        this(new VirtualTime(), Optional.empty(), NAMESPACE, "uid-of-namespace");
     }
 
-    private UnderWorld(VirtualTime time, Optional<FakeEtcd> etcd, String uid) {
+    private UnderWorld(VirtualTime time, Optional<FakeEtcd> etcd, String namespace, String uid) {
+        this.namespace = namespace;
+        this.waiting = time;
         this.time = time;
         this.etcd = etcd.orElseGet(() -> FakeEtcd.guarded(time));
         this.ownEtcds = new OwnEtcds(time, name -> entries.live(key(Kind.SECRET, name)));
         this.api = new UnderApiServer(entries, time, inside, controllers::defaults);
         entries.keepTerminating(machines::keepsTerminating, time);
-        entries.place(ClusterObject.named(Kind.NAMESPACE, "", NAMESPACE).with(uid, "metadata", "uid"));
+        entries.place(ClusterObject.named(Kind.NAMESPACE, "", namespace).with(uid, "metadata", "uid"));
     }
 
     /**
@@ -75,7 +80,23 @@ public final class UnderWorld {
      * the same shared etcd.
      */
     public UnderWorld elsewhere() {
-        return new UnderWorld(time, Optional.of(etcd), "uid-of-namespace-elsewhere");
+        return new UnderWorld(time, Optional.of(etcd), NAMESPACE, "uid-of-namespace-elsewhere");
+    }
+
+    /** Creates another namespace with the same clock and shared etcd, whose clients wait with {@code waits}. */
+    UnderWorld beside(String name, Time waits) {
+        UnderWorld other = new UnderWorld(time, Optional.of(etcd), name, "uid-of-" + name);
+        other.waiting = waits;
+        return other;
+    }
+
+    String namespace() {
+        return namespace;
+    }
+
+    /** Returns the time source with which clients wait for objects. */
+    Time waiting() {
+        return waiting;
     }
 
     /** Creates a simulated JVM, and returns its client for this cluster. */

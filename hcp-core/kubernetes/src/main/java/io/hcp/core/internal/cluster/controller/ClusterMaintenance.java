@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.controller;
 
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.credentials.CredentialReconciler;
 import io.hcp.core.internal.cluster.datastore.DataStoreReconciler;
@@ -165,6 +166,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
         private final Set<String> unsettled = ConcurrentHashMap.newKeySet();
 
         private final UnreadyMembers unready = new UnreadyMembers(cluster::later, this::unsettle);
+        private final ReplicaCounts replicas = new ReplicaCounts(cluster::later, this::readyReplicas, this::unsettle);
         private final NodeFailover failover = new NodeFailover(cluster, time, this::placement, this::unsettle);
         private final Map<String, Boolean> mine = new ConcurrentHashMap<>();
         /** The {@code nanoTime} of the last watch event, by tenant. */
@@ -194,6 +196,12 @@ public final class ClusterMaintenance implements MaintainedBackend {
             return Optional.ofNullable(resourceStates.get(tenant))
                     .filter(state -> !state.deleting() && pausedUntil(tenant).isEmpty())
                     .map(ObjectState::placement);
+        }
+
+        private Optional<Long> readyReplicas(String tenant) {
+            return Optional.ofNullable(resourceStates.get(tenant))
+                    .filter(state -> !state.urgent())
+                    .flatMap(ObjectState::readyReplicas);
         }
 
         private void askForPause() {
@@ -241,6 +249,9 @@ public final class ClusterMaintenance implements MaintainedBackend {
                 if (!version.equals(before) && resourceStates.containsKey(tenant)) {
                     changed(tenant);
                 }
+                if (object.kind().equals(Kind.DEPLOYMENT) && object.name().equals(tenant)) {
+                    replicas.seen(tenant, new DeploymentView(object));
+                }
                 if (object.kind().equals(Kind.STATEFUL_SET)) {
                     ObjectState state = resourceStates.get(tenant);
                     unready.seen(tenant, new StatefulSetView(object), state != null && state.memberUnready());
@@ -279,6 +290,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
             ObjectState fresh = ObjectState.of(object);
             ObjectState before = resourceStates.put(object.name(), fresh);
             failover.changed(object.name());
+            replicas.check(object.name());
             // Report the start of a deletion only once. A repeated event may arrive after the tenant is gone, and would
             // then cancel the creation of a new tenant of the same name.
             if (fresh.deleting() && (before == null || !before.deleting())) {
@@ -312,6 +324,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
                 mine.remove(object.name());
                 unsettled.remove(object.name());
                 unready.forget(object.name());
+                replicas.forget(object.name());
                 lastEventAt.remove(object.name());
                 gone.accept(object.name());
                 listener.gone(object.name());

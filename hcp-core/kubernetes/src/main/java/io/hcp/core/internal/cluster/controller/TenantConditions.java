@@ -1,5 +1,8 @@
 package io.hcp.core.internal.cluster.controller;
 
+import io.hcp.core.internal.cluster.state.ObjectCache;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.certificates.CertificateStatus;
 import io.hcp.core.internal.cluster.certificates.SecretExposure;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
@@ -24,7 +27,8 @@ public record TenantConditions(
         KmsCoverage kms,
         MemberReadiness members,
         RotationStore rotation,
-        ReplicaSpread spread) {
+        ReplicaSpread spread,
+        ObjectCache cache) {
     public void beforeOperation(Lease lease) {
         data.update(lease);
         certificates.publish(lease);
@@ -43,6 +47,8 @@ public record TenantConditions(
     }
 
     private void publishHealth(Lease lease) {
+        cache.get(Kind.DEPLOYMENT, lease.tenant())
+                .ifPresent(deployment -> status.setReadyReplicas(lease, new DeploymentView(deployment).readyReplicas()));
         members.update(lease);
         spread.update(lease);
         probe.findings().unpublished().forEach(condition -> status.setCondition(lease, condition));

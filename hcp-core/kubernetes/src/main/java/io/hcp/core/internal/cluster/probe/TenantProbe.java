@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.probe;
 
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -178,12 +179,13 @@ public record TenantProbe(
                         .isPresent();
     }
     /**
-     * Returns why the tenant's API server does not answer. If the tenant is known to be unresponsive, this method
+     * Returns why the tenant's API server does not answer. If the tenant has no ready replica or is unresponsive, this method
      * probes it again, and returns empty if it answers. The result is also empty if replicas are ready and this process
      * has never reached the address, because the address may be unreachable only from this process.
      */
-    public Optional<Finding> diagnoseSilence() {
-        if (resource.known().isEmpty() || (!isReportedSilent() && !latest().isSilent())) {
+    public Optional<Finding> diagnoseSilence(Optional<DeploymentView> deployment) {
+        boolean isDown = deployment.filter(live -> live.readyReplicas() == 0).isPresent();
+        if (resource.known().isEmpty() || (!isDown && !isReportedSilent() && !latest().isSilent())) {
             return Optional.empty();
         }
         Optional<TenantRecord> served = resource.served();

@@ -53,7 +53,7 @@ public record Provisioner(
                 .map(change -> RunningVersion.specAt(spec, change.running()))
                 .orElse(spec);
         ObservedClusterTenant observed = observer.observe(stored, running, inspector.observe(running));
-        Optional<Finding> silence = inspector.probe().diagnoseSilence();
+        Optional<Finding> silence = inspector.probe().diagnoseSilence(stored.deployment());
         if (observed.authorities() == CaPresence.ABSENT) {
             references.requireAuthorities(spec);
         }

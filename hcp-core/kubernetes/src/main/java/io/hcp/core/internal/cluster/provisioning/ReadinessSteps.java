@@ -97,7 +97,7 @@ public record ReadinessSteps(
      */
     public ClusterStep awaitReady() {
         return ClusterStep.of(StepTitles.AWAIT_READY, Duration.ofSeconds(3), context -> {
-            apiServers.awaitReady(READY_LIMIT);
+            apiServers.awaitReady(READY_LIMIT, context.plannedSpec());
             members.recheck(context.lease());
             exposure.recheck(context.lease());
             kms.update(context.lease());

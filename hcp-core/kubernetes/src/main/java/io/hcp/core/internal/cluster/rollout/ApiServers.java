@@ -126,8 +126,15 @@ public record ApiServers(
     public void awaitReady(Duration limit) {
         TenantResource tenant = resource.readUnlessFresh(RELIST).orElseGet(resource::require);
         long deadline = time.nanoTime() + Time.nanos(limit);
-        Supplier<TenantControlPlane> spec =
-                refreshing(tenant.spec(), () -> resource.require().spec(), deadline);
+        awaitReady(limit, deadline, refreshing(tenant.spec(), () -> resource.require().spec(), deadline));
+    }
+
+    /** Waits for the replicas of a spec that was rolled out. A later edit of the spec does not prolong the wait. */
+    public void awaitReady(Duration limit, TenantControlPlane rolledOut) {
+        awaitReady(limit, time.nanoTime() + Time.nanos(limit), () -> rolledOut);
+    }
+
+    private void awaitReady(Duration limit, long deadline, Supplier<TenantControlPlane> spec) {
         Supplier<List<PodView>> pods = refreshing(cachedOrListed(), this::list, deadline);
         List<String> missing = Poller.every(time, POLL).before(deadline).untilEmpty(() -> {
             List<String> found = notReady(spec.get(), pods.get());
@@ -140,7 +147,7 @@ public record ApiServers(
             throw new HcpException(
                     ErrorKind.TIMEOUT,
                     "tenant \"%s\" was not ready within %s; still waiting for %s"
-                            .formatted(tenant.object().name(), limit, String.join(", ", missing)),
+                            .formatted(workloads.names().tenant(), limit, String.join(", ", missing)),
                     "wait longer, or check the pods and their logs");
         }
     }

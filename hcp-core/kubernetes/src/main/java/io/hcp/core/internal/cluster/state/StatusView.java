@@ -77,6 +77,12 @@ public record StatusView(ClusterObject object) {
         return object.text("status", "version");
     }
 
+    /** Returns the number of ready replicas; empty until the first rollout has finished. */
+    public Optional<Long> readyReplicas() {
+        return Optional.of(object.number("status", "readyReplicas"))
+                .filter(any -> object.object("status").containsKey("readyReplicas"));
+    }
+
     public Optional<Instant> certificateExpiry() {
         return object.instant("status", CERTIFICATE_EXPIRY);
     }

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.status;
 
+import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.api.Condition;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -78,6 +79,17 @@ public record StatusWriter(TenantResourceClient resource, Events events, Time ti
     public void replaceVolumes(Lease lease, List<ClusterObject> claims) {
         resource.setProvenClaims(claims);
         write(lease, object -> resource.withProvenClaims(TenantResource.withoutVolumes(object)));
+    }
+
+    /** Corrects the number of ready replicas that a rollout has written. A failed write is only logged. */
+    public void setReadyReplicas(Lease lease, long ready) {
+        try {
+            if (resource.status().flatMap(StatusView::readyReplicas).filter(count -> count != ready).isPresent()) {
+                write(lease, object -> object.with(ready, "status", "readyReplicas"));
+            }
+        } catch (HcpException e) {
+            LOG.warn("cannot update the ready replicas of tenant {}: {}", lease.tenant(), e.getMessage());
+        }
     }
 
     private void editWithEvents(Lease lease, UnaryOperator<ClusterObject> change) {

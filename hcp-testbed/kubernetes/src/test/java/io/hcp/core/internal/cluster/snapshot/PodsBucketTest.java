@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.snapshot;
 
+import io.hcp.testbed.fake.FakeBucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +18,6 @@ import io.hcp.core.SnapshotBucket;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.SnapshotKey;
 import io.hcp.core.TenantRecovery;
-import io.hcp.testbed.bucket.MemoryBucket;
 import io.hcp.testbed.fake.Crashed;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
@@ -48,7 +48,7 @@ class PodsBucketTest {
     private final UnderWorld empty = new UnderWorld();
     private final HostedControlPlanes before = InMemoryPods.on(lost.open());
     private final HostedControlPlanes after = InMemoryPods.on(empty.open());
-    private final MemoryBucket bucket = new MemoryBucket();
+    private final FakeBucket bucket = new FakeBucket();
 
     @TempDir
     @SuppressWarnings("NullAway.Init")

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.snapshot;
 
+import io.hcp.testbed.fake.FakeBucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +15,6 @@ import io.hcp.core.SnapshotDirectory;
 import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.UpgradeState;
-import io.hcp.testbed.bucket.MemoryBucket;
 import io.hcp.testbed.cluster.EncryptedPods;
 import io.hcp.testbed.cluster.UpgradedPods;
 import io.hcp.testbed.fake.Crashed;
@@ -173,7 +173,7 @@ class PodsRollBackTest extends EncryptedPods {
 
     @Test
     void retain_snapshotOfAnUpgradeInABucket_isKept() {
-        SnapshotBucket bucket = SnapshotBucket.in(new MemoryBucket(), directory);
+        SnapshotBucket bucket = SnapshotBucket.in(new FakeBucket(), directory);
         with(hcp -> hcp.upgrades()
                 .withSnapshots(bucket, KEY.recipient())
                 .start("acme", Upgrade.to("1.36.3"))

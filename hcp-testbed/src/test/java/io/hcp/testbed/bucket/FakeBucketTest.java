@@ -1,16 +1,17 @@
 package io.hcp.testbed.bucket;
 
+import io.hcp.testbed.fake.FakeBucket;
 import io.hcp.api.bucket.Bucket;
 
-class MemoryBucketTest implements BucketContract {
+class FakeBucketTest implements BucketContract {
     @Override
     public Bucket bucket() {
-        return new MemoryBucket();
+        return new FakeBucket();
     }
 
     @Override
     public Bucket locking() {
-        MemoryBucket bucket = new MemoryBucket();
+        FakeBucket bucket = new FakeBucket();
         bucket.lock(name -> true);
         return bucket;
     }

@@ -1,0 +1,158 @@
+package io.hcp.testbed.platform;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import io.hcp.api.client.TenantHandle;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.Plan;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.time.Instant;
+import io.hcp.testbed.fake.InMemoryControlPlanes;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.api.progress.HcpListener;
+import java.util.concurrent.Future;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ExecutorService;
+import io.hcp.api.error.ErrorKind;
+import java.time.Duration;
+import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.ControlPlane;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.util.List;
+
+class UpdateTest extends BothBackends {
+    private static TenantControlPlane retain(TenantControlPlane spec) {
+        return spec.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.RETAIN));
+    }
+
+    private static TenantControlPlane count(TenantControlPlane spec) {
+        int count = Integer.parseInt(spec.annotations().getOrDefault("count", "0"));
+        return spec.withAnnotation("count", String.valueOf(count + 1));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void update_fromEightThreads_losesAndRepeatsNothing(On backend) throws Exception {
+        HostedControlPlanes library = on(backend);
+        library.create(ACME); // The updates have to wait for the creation.
+        ExecutorService threads = Executors.newFixedThreadPool(8);
+        try {
+            List<Callable<ControlPlane>> updates =
+                    Collections.nCopies(24, () -> library.update("acme", UpdateTest::count).awaitReady(LIMIT));
+            for (Future<ControlPlane> update : threads.invokeAll(updates)) {
+                assertThat(update.get().spec().annotations()).containsKey("count");
+            }
+        } finally {
+            threads.shutdown();
+        }
+
+        assertThat(library.get("acme").orElseThrow().spec().annotations()).containsEntry("count", "24");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void update_deletedTenant_doesNotCreateIt(On backend) {
+        HostedControlPlanes library = on(backend);
+        library.create(retain(ACME)).awaitReady(LIMIT);
+        library.delete("acme");
+
+        assertFails(ErrorKind.NOT_FOUND, "does not exist", () -> library.update("acme", UpdateTest::count));
+        assertThat(library.get("acme")).isEmpty();
+    }
+
+    @Test
+    void update_editedBetweenReadAndWrite_callsTheChangeAgain() {
+        hcp.create(ACME).awaitReady(LIMIT);
+        TenantHandle other = client.get("acme").orElseThrow();
+        for (UnaryOperator<TenantControlPlane> edit : List.<UnaryOperator<TenantControlPlane>>of(
+                UpdateTest::retain, spec -> spec.withLabel("team", "a"))) {
+            AtomicBoolean first = new AtomicBoolean(true);
+            hcp.update("acme", spec -> {
+                        if (first.getAndSet(false)) {
+                            other.update(edit);
+                        }
+                        return count(spec);
+                    })
+                    .awaitReady(LIMIT);
+        }
+
+        assertThat(stored("acme").lifecycle().deletionPolicy()).contains(DeletionPolicy.RETAIN);
+        assertThat(stored("acme").labels()).containsEntry("team", "a");
+        assertThat(stored("acme").annotations()).containsEntry("count", "2");
+    }
+
+    @Test
+    void update_editedDuringItsRollout_neitherOverwritesTheEditNorRepeatsItself() {
+        hcp.create(ACME).awaitReady(LIMIT);
+        TenantHandle other = client.get("acme").orElseThrow();
+        HcpListener editor = new HcpListener() {
+            @Override
+            public void stepFinished(String tenant, String step, Duration took) {
+                other.update(spec -> spec.withControlPlane(c -> c.replicas(5)));
+            }
+        };
+
+        try (HostedControlPlanes library = HostedControlPlanes.on(cluster.backend(), editor)) {
+            library.update("acme", spec -> count(spec).withControlPlane(c -> c.replicas(3)))
+                    .awaitReady(LIMIT);
+        }
+
+        assertThat(other.awaitReady(LIMIT).readyReplicas()).isEqualTo(5);
+        assertThat(stored("acme").annotations()).containsEntry("count", "1");
+    }
+
+    @Test
+    void update_deletedBetweenReadAndWrite_staysDeleted() {
+        hcp.create(ACME).awaitReady(LIMIT);
+        TenantHandle other = client.get("acme").orElseThrow();
+
+        assertFails(
+                ErrorKind.DELETING,
+                "acme",
+                () -> hcp.update("acme", spec -> {
+                    other.delete();
+                    return count(spec);
+                }));
+
+        other.awaitDeleted(LIMIT);
+        assertThat(hcp.list()).isEmpty();
+    }
+
+    @Test
+    void update_tenantThatAnotherLocalProcessSupervises_failsAtOnce() {
+        on(On.LOCAL).create(ACME).awaitReady(LIMIT);
+        try (HostedControlPlanes second = InMemoryControlPlanes.open(machine)) {
+            Instant before = machine.time().instant();
+            assertFails(ErrorKind.LOCKED, "acme", () -> second.update("acme", UpdateTest::count));
+            assertThat(machine.time().instant()).isBefore(before.plusSeconds(60));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void planUpdate_fromAStaleSpec_isRefused(On backend) {
+        HostedControlPlanes library = on(backend);
+        TenantControlPlane read = library.create(ACME).awaitReady(LIMIT).spec();
+        Plan plan = library.planUpdate(read, UpdateTest::count);
+
+        library.update("acme", UpdateTest::retain).awaitReady(LIMIT);
+
+        assertFails(ErrorKind.PLAN_STALE, "since it was read", () -> library.planUpdate(read, UpdateTest::count));
+        assertFails(ErrorKind.PLAN_STALE, "since the plan was created", () -> library.apply(plan));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void planUpdate_appliedAfterTheDeletion_doesNotCreateTheTenant(On backend) {
+        HostedControlPlanes library = on(backend);
+        Plan plan = library.planUpdate(library.create(retain(ACME)).awaitReady(LIMIT).spec(), UpdateTest::count);
+        library.delete("acme").await(LIMIT);
+
+        assertFails(ErrorKind.PLAN_STALE, "acme", () -> library.apply(plan));
+        assertThat(library.list()).isEmpty();
+    }
+}
