@@ -25,6 +25,7 @@
     <module>hcp-micrometer</module>
     <module>hcp-operator</module>
     <module>hcp-testbed/fake</module>
+    <module>hcp-spring-boot</module>
     <module>hcp-testbed</module>
     <module>examples</module>
     <module>examples/backend</module>

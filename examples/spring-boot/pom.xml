@@ -41,11 +41,7 @@
   <dependencies>
     <dependency>
       <groupId>io.hcp</groupId>
-      <artifactId>hcp-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.hcp</groupId>
-      <artifactId>hcp-micrometer</artifactId>
+      <artifactId>hcp-spring-boot-starter</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -58,11 +54,6 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <!-- With it, Spring MVC sends a Flow.Publisher as server-sent events. -->
-    <dependency>
-      <groupId>io.projectreactor</groupId>
-      <artifactId>reactor-core</artifactId>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -83,6 +74,9 @@
       </resource>
       <resource>
         <directory>../page</directory>
+        <includes>
+          <include>style.css</include>
+        </includes>
         <targetPath>static</targetPath>
       </resource>
     </resources>
@@ -90,6 +84,18 @@
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>
+      </plugin>
+      <!-- Builds the image without Docker. -->
+      <plugin>
+        <groupId>com.google.cloud.tools</groupId>
+        <artifactId>jib-maven-plugin</artifactId>
+        <version>3.5.2</version>
+        <configuration>
+          <container>
+            <format>OCI</format>
+            <user>65532:65532</user>
+          </container>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -7,7 +7,7 @@ import org.springframework.http.ProblemDetail;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
-/** Maps library errors to application/problem+json, including invalid specs that Jackson failed to read. */
+/** Maps library errors to application/problem+json. */
 @RestControllerAdvice
 class ErrorHandler {
     @ExceptionHandler

@@ -1,16 +1,16 @@
 package com.example.tenants;
 
-import io.hcp.api.ControlPlane;
-import io.hcp.api.Operation;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.client.TenantCredential;
+import io.hcp.api.client.TenantHandle;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.progress.OperationReport;
-import io.hcp.api.progress.OperationUpdate;
-import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.KubernetesVersions;
+import io.hcp.core.OperatorClient;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Flow;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -18,58 +18,67 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 @RestController
-@RequestMapping("/tenants")
 class TenantController {
-    private final HostedControlPlanes hcp;
+    /** The page shows and changes only the tenants that it has created. */
+    static final String LABEL = "example.com/ordered-on-page";
 
-    TenantController(HostedControlPlanes hcp) {
-        this.hcp = hcp;
+    private final OperatorClient client;
+    private final TenantEvents events;
+
+    TenantController(OperatorClient client, TenantEvents events) {
+        this.client = client;
+        this.events = events;
     }
 
-    record Tenant(ControlPlane controlPlane, Optional<OperationReport> lastOperation) {
-        static Tenant of(ControlPlane controlPlane) {
-            return new Tenant(controlPlane, controlPlane.lastOperation());
+    /** Users choose only these fields. A whole spec would let them run their own containers in the cluster. */
+    record Order(String name, String version) {
+        Order {
+            name = name == null ? "" : name;
+            version = version == null ? "" : version;
         }
     }
 
-    @GetMapping
-    List<Tenant> list() {
-        return hcp.list().stream().map(Tenant::of).toList();
+    @GetMapping("/versions")
+    List<KubernetesVersion> versions() {
+        return KubernetesVersions.supported();
     }
 
-    @PostMapping
+    @GetMapping(path = "/tenants", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
+    SseEmitter watch() {
+        return events.subscribe();
+    }
+
+    @PostMapping("/tenants")
     @ResponseStatus(HttpStatus.ACCEPTED)
-    Tenant create(@RequestBody TenantControlPlane wanted) {
-        return Tenant.of(hcp.create(wanted));
+    TenantSummary create(@RequestBody Order order) {
+        TenantControlPlane spec = TenantControlPlane.builder()
+                .name(order.name())
+                .kubernetesVersion(order.version())
+                .putLabel(LABEL, "true")
+                .build();
+        return client.create(spec).summary();
     }
 
-    /** Streams the progress of the running operation until it ends. Responds with 404 if no operation is running. */
-    @GetMapping(path = "/{name}/progress", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-    Flow.Publisher<OperationUpdate> progress(@PathVariable String name) {
-        return find(name).operation().map(Operation::updates).orElseThrow(() -> notFound("operation on " + name));
+    @PostMapping("/tenants/{name}/kubeconfigs")
+    TenantCredential<String> kubeconfig(@PathVariable String name) {
+        return find(name).kubeconfig("cluster-admin", Duration.ofHours(1));
     }
 
-    @GetMapping(path = "/{name}/kubeconfig", produces = "application/yaml")
-    String kubeconfig(@PathVariable String name) {
-        return find(name).kubeconfig(request -> request.user("owner"));
-    }
-
-    @DeleteMapping("/{name}")
+    @DeleteMapping("/tenants/{name}")
     @ResponseStatus(HttpStatus.ACCEPTED)
     void delete(@PathVariable String name) {
-        hcp.delete(name);
+        find(name).delete();
     }
 
-    private ControlPlane find(String name) {
-        return hcp.get(name).orElseThrow(() -> notFound("tenant " + name));
-    }
-
-    private static HcpException notFound(String what) {
-        return new HcpException(ErrorKind.NOT_FOUND, "there is no " + what, "reload the page");
+    private TenantHandle find(String name) {
+        return client.get(name)
+                .filter(tenant -> tenant.summary().labels().containsKey(LABEL))
+                .orElseThrow(
+                        () -> new HcpException(ErrorKind.NOT_FOUND, "there is no tenant " + name, "reload the page"));
     }
 }

@@ -2,42 +2,48 @@ package com.example.tenants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hcp.core.HostedControlPlanes;
-import io.hcp.testbed.fake.FakeWorld;
-import io.hcp.testbed.fake.InMemoryControlPlanes;
-import java.time.Duration;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.OperatorClient;
+import io.hcp.spring.test.AutoConfigureFakeCluster;
+import io.hcp.testbed.fake.FakeCluster;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.http.MediaType;
-import org.springframework.test.context.bean.override.convention.TestBean;
+import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 
 @SpringBootTest
 @AutoConfigureMockMvc
+@AutoConfigureFakeCluster
 class TenantsTest {
-    @TestBean
-    HostedControlPlanes hcp;
+    @Autowired
+    FakeCluster cluster;
+
+    @Autowired
+    OperatorClient client;
 
     @Autowired
     MockMvcTester mvc;
 
-    /** Runs the library on an in-memory fake of the local backend, where operations complete almost instantly. */
-    static HostedControlPlanes hcp() {
-        return InMemoryControlPlanes.open(new FakeWorld());
-    }
-
     @Test
-    void order_becomesReadyAndCanBeDeleted() {
+    void order_isFollowedUntilItsDeletion() throws Exception {
+        MockHttpServletResponse stream = mvc.get().uri("/tenants").asyncExchange().getResponse();
+
         assertThat(order("acme", "1.36.3")).hasStatus(202);
-        hcp.get("acme").orElseThrow().awaitReady(Duration.ofMinutes(1));
-        assertThat(mvc.get().uri("/tenants"))
+        assertThat(lastEvent(stream)).contains("\"name\":\"acme\"", "\"ready\":true", "\"version\":\"1.36.3\"");
+        assertThat(mvc.post().uri("/tenants/acme/kubeconfigs"))
                 .bodyJson()
-                .extractingPath("$[0].controlPlane.status.ready")
-                .isEqualTo(true);
-        assertThat(mvc.get().uri("/tenants/acme/kubeconfig")).bodyText().contains("client-certificate-data");
+                .extractingPath("$.value")
+                .asString()
+                .contains("token:");
+
+        cluster.namespace("tenants").breakPods("acme");
+        assertThat(lastEvent(stream)).contains("\"ready\":false");
+
         assertThat(mvc.delete().uri("/tenants/acme")).hasStatus(202);
+        assertThat(lastEvent(stream)).contains("\"type\":\"DELETED\"");
     }
 
     @Test
@@ -50,16 +56,34 @@ class TenantsTest {
     }
 
     @Test
-    void unknownTenant_isNotFound() {
-        assertThat(mvc.delete().uri("/tenants/nobody")).hasStatus(404);
+    void tenant_thatWasNotOrderedOnThePage_isNotFound() {
+        client.create(TenantControlPlane.builder().name("internal").kubernetesVersion("1.36.3").build());
+
+        assertThat(mvc.delete().uri("/tenants/internal")).hasStatus(404);
+        assertThat(mvc.post().uri("/tenants/internal/kubeconfigs")).hasStatus(404);
+    }
+
+    @Test
+    void order_duringAnOutage_isUnavailable() {
+        cluster.setApiAvailable(false);
+        try {
+            assertThat(order("globex", "1.36.3")).hasStatus(503);
+        } finally {
+            cluster.setApiAvailable(true);
+        }
+    }
+
+    /** Lets the simulated operator work, and returns the event that the browser has received last. */
+    private String lastEvent(MockHttpServletResponse stream) throws Exception {
+        cluster.settle();
+        String events = stream.getContentAsString();
+        return events.substring(events.lastIndexOf("data:"));
     }
 
     private MockMvcTester.MockMvcRequestBuilder order(String name, String version) {
         return mvc.post()
                 .uri("/tenants")
                 .contentType(MediaType.APPLICATION_JSON)
-                .content("""
-                {"apiVersion": "hcp.io/v1alpha1", "kind": "TenantControlPlane",
-                 "metadata": {"name": "%s"}, "spec": {"kubernetes": {"version": "%s"}}}""".formatted(name, version));
+                .content("{\"name\": \"%s\", \"version\": \"%s\"}".formatted(name, version));
     }
 }

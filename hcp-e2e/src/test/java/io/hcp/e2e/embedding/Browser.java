@@ -1,5 +1,7 @@
 package io.hcp.e2e.embedding;
 
+import java.util.Map;
+import java.util.List;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -98,6 +100,44 @@ final class Browser implements AutoCloseable {
     void screenshot(Path file) throws Exception {
         JsonNode answer = call("Page.captureScreenshot", "{\"captureBeyondViewport\": true}");
         Files.write(file, Base64.getDecoder().decode(answer.at("/result/data").asString()));
+    }
+
+    /** Runs a script in the page, and fails if it throws. */
+    void run(String script) throws Exception {
+        JsonNode answer = call("Runtime.evaluate", JSON.writeValueAsString(Map.of("expression", script)));
+        if (answer.at("/result").has("exceptionDetails")) {
+            throw new IOException(script + " failed: " + answer.at("/result/result/description"));
+        }
+    }
+
+    /** Clicks the middle of an element with the mouse, which works only if the element is visible. */
+    void click(String selector) throws Exception {
+        String script = """
+                { const element = document.querySelector(%s);
+                  element.scrollIntoView({block: 'center'});
+                  const {x, y, width, height} = element.getBoundingClientRect();
+                  `${x + width / 2} ${y + height / 2}` }""".formatted(JSON.writeValueAsString(selector));
+        String[] point = call("Runtime.evaluate", JSON.writeValueAsString(Map.of("expression", script)))
+                .at("/result/result/value")
+                .asString()
+                .split(" ", -1);
+        for (String type : List.of("mousePressed", "mouseReleased")) {
+            JsonNode unused = call(
+                    "Input.dispatchMouseEvent",
+                    "{\"type\": \"%s\", \"x\": %s, \"y\": %s, \"button\": \"left\", \"clickCount\": 1}"
+                            .formatted(type, point[0], point[1]));
+        }
+    }
+
+    /** Types into the focused field. */
+    void type(String text) throws Exception {
+        JsonNode unused = call("Input.insertText", JSON.writeValueAsString(Map.of("text", text)));
+    }
+
+    void downloadTo(Path directory) throws Exception {
+        JsonNode unused = call(
+                "Page.setDownloadBehavior",
+                JSON.writeValueAsString(Map.of("behavior", "allow", "downloadPath", directory.toString())));
     }
 
     private JsonNode call(String method, String parameters) throws Exception {

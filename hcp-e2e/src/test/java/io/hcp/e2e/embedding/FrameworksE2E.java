@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @EndToEnd(
         name = "frameworks",
         method =
-                "Builds the Maven, Gradle, Spring Boot and Quarkus examples against a release, and creates a local tenant with each")
+                "Builds the Maven, Gradle and Quarkus examples against a release, and creates a local tenant with each")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class FrameworksE2E {
     private static final Duration LIMIT = Duration.ofMinutes(20);
@@ -49,7 +49,7 @@ class FrameworksE2E {
     void release(@TempDir Path directory) {
         this.directory = directory;
         run(Checkout.TOP.resolve("examples/run"), "release", directory.resolve("release"));
-        for (String project : List.of("plain", "page", "spring-boot", "quarkus")) {
+        for (String project : List.of("plain", "page", "quarkus")) {
             run("cp", "--recursive", Checkout.TOP.resolve("examples").resolve(project), directory);
             run("rm", "--recursive", "--force", directory.resolve(project).resolve("target"));
         }
@@ -91,25 +91,13 @@ class FrameworksE2E {
     }
 
     @Test
-    void quarkus_application_runs() throws Exception {
+    void quarkus_killedAmidACreation_finishesIt() throws Exception {
         maven("quarkus", "package");
         Path jar = directory.resolve("quarkus/target/quarkus-app/quarkus-run.jar");
-        try (TenantsApplication application = new TenantsApplication(jar, "quarkus.http.port", home("quarkus"))) {
-            measure("Quarkus", () -> {
-                application.order("acme");
-                application.awaitReady("acme", READY);
-            });
-        }
-    }
-
-    @Test
-    void springBoot_killedAmidACreation_finishesIt() throws Exception {
-        maven("spring-boot", "package");
-        Path jar = directory.resolve("spring-boot/target/tenants-spring-boot-1.0.jar");
         Optional<Browser> browser = Browser.start(home("browser"));
-        try (TenantsApplication application = new TenantsApplication(jar, "server.port", home("spring-boot"))) {
+        try (TenantsApplication application = new TenantsApplication(jar, "quarkus.http.port", home("quarkus"))) {
             application.order("acme");
-            measure("Spring Boot, killed and restarted during the creation", () -> {
+            measure("Quarkus, killed and restarted during the creation", () -> {
                 application.killAndStart();
                 browser.ifPresentOrElse(
                         found -> seePage(found, application),

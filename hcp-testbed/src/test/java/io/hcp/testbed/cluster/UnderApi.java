@@ -1,5 +1,8 @@
 package io.hcp.testbed.cluster;
 
+import java.util.Objects;
+import io.hcp.api.ControlPlane;
+import io.hcp.api.model.Component;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -122,6 +125,19 @@ public final class UnderApi implements AutoCloseable {
                 .map(argument -> Path.of(argument.substring(flag.length())))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    /** Kills kube-apiserver, and returns once it has been restarted and is ready. */
+    public void restartApiServer() {
+        ControlPlane under = hcp.get("under").orElseThrow();
+        ProcessHandle server = ProcessHandle.of(Objects.requireNonNull(
+                                under.status().components().get(Component.KUBE_APISERVER))
+                        .pid()
+                        .orElseThrow())
+                .orElseThrow();
+        server.destroyForcibly();
+        ProcessHandle unused = server.onExit().join();
+        under.awaitReady(LIMIT);
     }
 
     @Override

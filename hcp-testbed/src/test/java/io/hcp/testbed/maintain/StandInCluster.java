@@ -43,6 +43,14 @@ public final class StandInCluster implements AutoCloseable {
         return kubectl;
     }
 
+    UnderApi api() {
+        return under;
+    }
+
+    StandInNode node() {
+        return node;
+    }
+
     @Override
     public void close() {
         node.close();

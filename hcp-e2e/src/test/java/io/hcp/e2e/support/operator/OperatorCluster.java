@@ -32,8 +32,7 @@ public final class OperatorCluster {
 
     public static UnderCluster start(int nodes, List<Image> images) {
         Prerequisite.needs(UnderCluster.obstacle().map(HcpException::getMessage));
-        Image base = DebianImage.provide(
-                "java:17", "java-17", "openjdk-17-jre-headless", "--essential-hook='mkdir -p $1/usr/share/man/man1'");
+        Image base = javaImage();
         UnderCluster cluster = UnderCluster.start(
                 options -> options.nodes(nodes).images(images).auditPolicy(requests()));
         try {
@@ -43,6 +42,12 @@ public final class OperatorCluster {
             throw e;
         }
         return cluster;
+    }
+
+    /** Returns a base image with a Java runtime. */
+    public static Image javaImage() {
+        return DebianImage.provide(
+                "java:17", "java-17", "openjdk-17-jre-headless", "--essential-hook='mkdir -p $1/usr/share/man/man1'");
     }
 
     private static void buildImage(Image base, Path archive) {

@@ -1,0 +1,5 @@
+/** Test support for Spring Boot applications. */
+@NullMarked
+package io.hcp.spring.test;
+
+import org.jspecify.annotations.NullMarked;
