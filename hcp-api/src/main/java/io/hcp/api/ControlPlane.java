@@ -176,8 +176,8 @@ public interface ControlPlane {
      * @param validFor the token's lifetime, from 1 minute to 30 days
      * @return the token, which is a secret and is returned only once
      * @throws InvalidSpecException if {@code validFor} is out of range
-     * @throws HcpException with kind {@code NOT_FOUND} if the tenant no longer exists, or {@code TENANT_API} if its API
-     *     server does not respond
+     * @throws HcpException with kind {@code NOT_FOUND} if the tenant no longer exists, {@code BLOCKED} if its flags
+     *     keep machines from joining, or {@code TENANT_API} if its API server does not respond
      */
     JoinToken joinToken(Duration validFor);
 

@@ -42,6 +42,9 @@ public abstract class AddonsProfile implements WithAddonsProfile {
         return false;
     }
 
+    /** The taints that CoreDNS tolerates, in addition to {@code CriticalAddonsOnly}. Default: none. */
+    public abstract List<Toleration> coreDnsTolerations();
+
     /**
      * Whether to install kube-proxy. Default: false. It has the tenant's Kubernetes version, and also works with
      * kubelets up to three minor versions older.
@@ -55,11 +58,23 @@ public abstract class AddonsProfile implements WithAddonsProfile {
         return false;
     }
 
+    /** The tolerations of kube-proxy. Default: all taints are tolerated. */
+    public abstract List<Toleration> kubeProxyTolerations();
+
     /** Whether to install metrics-server, which {@code kubectl top} and pod autoscalers need. Default: false. */
     @Value.Default
     public boolean metricsServer() {
         return false;
     }
+
+    /** The tolerations of metrics-server. Default: none. */
+    public abstract List<Toleration> metricsServerTolerations();
+
+    /**
+     * The names of the Secrets with which nodes pull the images of all add-ons. The Secrets must be in namespace
+     * {@code kube-system} of the tenant cluster, where {@link #manifests()} can create them. Default: none.
+     */
+    public abstract List<String> imagePullSecrets();
 
     /**
      * Whether the API servers reach nodes, pods and Services through a Konnectivity tunnel. Default: false, so they
@@ -143,6 +158,30 @@ public abstract class AddonsProfile implements WithAddonsProfile {
     /** Builds an {@link AddonsProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableAddonsProfile.Builder {
         Builder() {}
+
+        /** Builds an element and appends it to {@link AddonsProfile#coreDnsTolerations()}. */
+        @CanIgnoreReturnValue
+        public Builder addCoreDnsToleration(Consumer<Toleration.Builder> toleration) {
+            return addCoreDnsToleration(toleration(toleration));
+        }
+
+        /** Builds an element and appends it to {@link AddonsProfile#kubeProxyTolerations()}. */
+        @CanIgnoreReturnValue
+        public Builder addKubeProxyToleration(Consumer<Toleration.Builder> toleration) {
+            return addKubeProxyToleration(toleration(toleration));
+        }
+
+        /** Builds an element and appends it to {@link AddonsProfile#metricsServerTolerations()}. */
+        @CanIgnoreReturnValue
+        public Builder addMetricsServerToleration(Consumer<Toleration.Builder> toleration) {
+            return addMetricsServerToleration(toleration(toleration));
+        }
+
+        private static Toleration toleration(Consumer<Toleration.Builder> settings) {
+            Toleration.Builder builder = Toleration.builder();
+            settings.accept(builder);
+            return builder.build();
+        }
 
         /** Builds an element and appends it to {@link AddonsProfile#manifests()}. */
         @CanIgnoreReturnValue

@@ -62,6 +62,9 @@ public abstract class KubernetesProfile implements WithKubernetesProfile {
      */
     public abstract List<String> acceptedServiceAccountIssuers();
 
+    /** Up to 8 webhooks that authorize requests beside Node and RBAC, in the order of their calls. Default: none. */
+    public abstract List<AuthorizationWebhook> authorizationWebhooks();
+
     /** The audit policy. Default: none, so audit logging is off. */
     public abstract Optional<AuditPolicy> auditPolicy();
 
@@ -94,6 +97,14 @@ public abstract class KubernetesProfile implements WithKubernetesProfile {
             JwtIssuer.Builder builder = JwtIssuer.builder();
             issuer.accept(builder);
             return addJwtIssuer(builder.build());
+        }
+
+        /** Builds an element and appends it to {@link KubernetesProfile#authorizationWebhooks()}. */
+        @CanIgnoreReturnValue
+        public Builder addAuthorizationWebhook(Consumer<AuthorizationWebhook.Builder> webhook) {
+            AuthorizationWebhook.Builder builder = AuthorizationWebhook.builder();
+            webhook.accept(builder);
+            return addAuthorizationWebhook(builder.build());
         }
 
         /** Sets {@link KubernetesProfile#auditPolicy()} to a value built from scratch, replacing any earlier value. */

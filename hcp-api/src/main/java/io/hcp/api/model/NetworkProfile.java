@@ -50,6 +50,13 @@ public abstract class NetworkProfile implements WithNetworkProfile {
     public abstract Optional<ExternalTrafficPolicy> externalTrafficPolicy();
 
     /**
+     * The IP families of the Services of the API server and of Konnectivity. With two, the Services require a
+     * dual-stack under cluster. The first cannot be changed once the Services exist. Default: the under cluster's
+     * primary family. Not supported by the local backend.
+     */
+    public abstract List<IpFamily> ipFamilies();
+
+    /**
      * Additional labels for the Service. Keys that the library sets are rejected. Default: none. Not supported by the
      * local backend.
      */
@@ -146,6 +153,12 @@ public abstract class NetworkProfile implements WithNetworkProfile {
      * CIDRs are also unset.
      */
     public abstract List<Cidr> podCidrs();
+
+    /**
+     * Whether the controller manager gives each node a part of {@link #podCidrs()}. Disable it if the network plugin or
+     * a cloud controller manager assigns pod addresses. Default: true.
+     */
+    public abstract Optional<Boolean> allocateNodeCidrs();
 
     /** The cluster's DNS domain. Default at creation: {@code cluster.local}. Cannot be changed. */
     public abstract Optional<String> clusterDomain();

@@ -20,7 +20,7 @@ final class AdditionSamples {
     private AdditionSamples() {}
 
     static Stream<FieldSample> all() {
-        return Stream.of(pods(), sidecars(), nodes(), agents()).flatMap(samples -> samples);
+        return Stream.of(pods(), sidecars(), nodes(), agents(), tolerations()).flatMap(samples -> samples);
     }
 
     private static Stream<FieldSample> pods() {
@@ -60,6 +60,14 @@ final class AdditionSamples {
                         "kubelet.cgroupDriver", k -> k.kubelet(p -> p.cgroupDriver(CgroupDriver.CGROUPFS))),
                 FieldSamples.kubernetes(
                         "kubelet.configuration", k -> k.kubelet(p -> p.configuration(Map.of("maxPods", 250)))));
+    }
+
+    private static Stream<FieldSample> tolerations() {
+        return Stream.of(
+                        PodSamples.tolerations("spec.addons.coreDNS.", (tenant, one) -> tenant.withAddons(a -> a.addCoreDnsToleration(one))),
+                        PodSamples.tolerations("spec.addons.kubeProxy.", (tenant, one) -> tenant.withAddons(a -> a.addKubeProxyToleration(one))),
+                        PodSamples.tolerations("spec.addons.metricsServer.", (tenant, one) -> tenant.withAddons(a -> a.addMetricsServerToleration(one))))
+                .flatMap(samples -> samples);
     }
 
     private static Stream<FieldSample> agents() {

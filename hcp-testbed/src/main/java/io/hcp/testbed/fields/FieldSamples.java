@@ -66,7 +66,8 @@ public final class FieldSamples {
                         dataStore(),
                         pki(),
                         MaintenanceSamples.all(),
-                        AdditionSamples.all())
+                        AdditionSamples.all(),
+                        WebhookSamples.all())
                 .flatMap(samples -> samples)
                 .collect(Collectors.toMap(FieldSample::path, sample -> sample));
         List<FieldSample> all = Documents.paths().stream()

@@ -2,6 +2,7 @@ package io.hcp.core.internal.blueprint;
 
 import io.hcp.api.model.AdmissionPlugins;
 import io.hcp.api.model.AnonymousAccess;
+import io.hcp.api.model.AuthorizationWebhook;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.KubernetesProfile;
 import io.hcp.konnectivity.TunnelServer;
@@ -39,12 +40,12 @@ final class ApiServerConfig {
                 .credential("tls-cert-file", "tls-private-key-file", layout, "apiserver")
                 .repeated("tls-sni-cert-key", namedCertificates())
                 .set("allow-privileged", "true")
-                .set("authorization-mode", "Node,RBAC")
                 .set("feature-gates", input.featureGates(Component.KUBE_APISERVER))
                 .list(
                         "service-cluster-ip-range",
                         input.tenant().networkProfile().serviceCidrs());
         authenticate();
+        authorize();
         connect();
         admit();
         extend();
@@ -85,6 +86,15 @@ final class ApiServerConfig {
                     "authentication-config",
                     "authentication.yaml",
                     StructuredFiles.authentication(kubernetes.jwtIssuers(), restricted));
+        }
+    }
+
+    private void authorize() {
+        List<AuthorizationWebhook> webhooks = input.tenant().kubernetes().authorizationWebhooks();
+        if (webhooks.isEmpty()) {
+            flags.set("authorization-mode", "Node,RBAC");
+        } else {
+            give("authorization-config", "authorization.yaml", AuthorizationFile.of(webhooks));
         }
     }
 

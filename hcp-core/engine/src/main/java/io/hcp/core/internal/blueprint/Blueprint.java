@@ -2,6 +2,8 @@ package io.hcp.core.internal.blueprint;
 
 import io.hcp.api.model.Component;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.catalog.Controllers;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -38,9 +40,14 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
      * <li>7: etcd pods use fewer resources when idle.
      * <li>8: control plane pods get the files that they read only at their start from an immutable Secret.
      * <li>9: control plane pods outlast a failover of PostgreSQL and an outage of the KMS.
+     * <li>10: a {@code controllers} flag keeps the controllers of bootstrap tokens, and an API server with a proxy
+     *     connects to its datastore directly.
      * </ul>
      */
-    public static final int RENDER_REVISION = 9;
+    public static final int RENDER_REVISION = 10;
+
+    /** The first {@link #RENDER_REVISION} that adds what the control plane needs to the user's flags and variables. */
+    public static final int MERGES_SETTINGS = 10;
 
     /** The first {@link #RENDER_REVISION} whose pods outlast a failover of PostgreSQL and an outage of the KMS. */
     public static final int OUTLASTS_OUTAGES = 9;
@@ -92,6 +99,12 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
     /** Returns the config of a component. A tenant on a shared datastore has no etcd. */
     public ComponentBlueprint of(Component component) {
         return Objects.requireNonNull(components.get(component), component::binaryName);
+    }
+
+    /** Returns the controllers that run in a tenant with this render revision. */
+    public static Controllers controllers(TenantControlPlane tenant, int revision) {
+        Controllers written = Controllers.of(tenant);
+        return revision >= MERGES_SETTINGS ? written.withTokenControllers() : written;
     }
 
     /** Returns the default issuer of ServiceAccount tokens, the same as kubeadm's. */

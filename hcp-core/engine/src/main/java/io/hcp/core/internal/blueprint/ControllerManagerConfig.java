@@ -1,6 +1,7 @@
 package io.hcp.core.internal.blueprint;
 
 import io.hcp.api.model.Component;
+import io.hcp.core.internal.catalog.Controllers;
 import java.nio.file.Path;
 
 /** Renders the flags and files of kube-controller-manager. */
@@ -24,7 +25,6 @@ final class ControllerManagerConfig {
                 .credential("cluster-signing-cert-file", "cluster-signing-key-file", layout, "ca")
                 .file("service-account-private-key-file", layout.key("sa"))
                 .set("use-service-account-credentials", "true")
-                .set("controllers", "*,bootstrapsigner,tokencleaner")
                 .set("feature-gates", input.featureGates(Component.KUBE_CONTROLLER_MANAGER))
                 .list(
                         "service-cluster-ip-range",
@@ -34,11 +34,12 @@ final class ControllerManagerConfig {
                 .set("kube-api-qps", "200")
                 .set("kube-api-burst", "400");
         if (!input.tenant().networkProfile().podCidrs().isEmpty()) {
-            flags.set("allocate-node-cidrs", "true")
+            flags.set("allocate-node-cidrs", input.tenant().networkProfile().allocateNodeCidrs().orElse(true))
                     .list("cluster-cidr", input.tenant().networkProfile().podCidrs());
         }
         flags.add(input.placed(Component.KUBE_CONTROLLER_MANAGER))
-                .add(input.tenant().controlPlane().controllerManager().extraArgs());
+                .add(input.tenant().controlPlane().controllerManager().extraArgs())
+                .set(Controllers.FLAG, Blueprint.controllers(input.tenant(), input.revision()));
         HealthCheck health = input.health(Component.KUBE_CONTROLLER_MANAGER, "/healthz", "/healthz");
         return new ComponentBlueprint(
                 Component.KUBE_CONTROLLER_MANAGER,

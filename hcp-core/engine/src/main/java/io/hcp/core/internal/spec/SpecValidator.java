@@ -24,6 +24,7 @@ import io.hcp.core.internal.spec.rules.VolumeRules;
 import io.hcp.core.internal.spec.rules.authentication.IssuerRules;
 import io.hcp.core.internal.spec.rules.component.AdmissionRules;
 import io.hcp.core.internal.spec.rules.component.AuditRules;
+import io.hcp.core.internal.spec.rules.component.AuthorizationRules;
 import io.hcp.core.internal.spec.rules.component.EnvironmentRules;
 import io.hcp.core.internal.spec.rules.component.FeatureRules;
 import io.hcp.core.internal.spec.rules.component.FlagRules;
@@ -51,6 +52,7 @@ public final class SpecValidator {
                     FeatureRules.ALL,
                     AdmissionRules.ALL,
                     IssuerRules.ALL,
+                    AuthorizationRules.ALL,
                     AuditRules.ALL,
                     EncryptionRules.ALL,
                     NetworkRules.ALL,

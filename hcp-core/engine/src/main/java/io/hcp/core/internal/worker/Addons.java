@@ -39,7 +39,7 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
      */
     public String publishedState() {
         List<String> parts = new ArrayList<>(List.of(server.toString()));
-        enabled().map(addon -> addon.title() + "=" + variant(addon)).forEach(parts::add);
+        enabled().map(addon -> addon.title() + "=" + variant(addon) + pods(addon).variant()).forEach(parts::add);
         return String.join(SEPARATOR, parts);
     }
 
@@ -109,6 +109,8 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
             if (addon.isEnabled(tenant)) {
                 read(addon).stream()
                         .flatMap(object -> addon.sparing(object).stream())
+                        // Server-side apply cannot remove fields that the request for the creation has set.
+                        .map(object -> object.keep() ? object : pods(addon).applyTo(object))
                         .forEach(objects::add);
             } else if (isNamed(addon, published)) {
                 read(addon).forEach(object -> objects.add(TenantObject.gone(object.collection(), object.name())));
@@ -127,7 +129,7 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
         boolean has = published.stream()
                 .flatMap(text -> Stream.of(text.split(SEPARATOR)))
                 .anyMatch(part -> part.startsWith(Addon.KONNECTIVITY.title() + "=") && !part.endsWith("="));
-        return has || !Addon.KONNECTIVITY.isEnabled(tenant) ? List.of() : read(Addon.KONNECTIVITY);
+        return has || !Addon.KONNECTIVITY.isEnabled(tenant) ? List.of() : withSettings(Addon.KONNECTIVITY).toList();
     }
 
     /**
@@ -136,7 +138,7 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
      */
     public List<TenantObject> workloads() {
         return enabled()
-                .flatMap(addon -> read(addon).stream())
+                .flatMap(this::withSettings)
                 .filter(Addon::isWorkload)
                 .map(object -> Addon.withoutReplicas(object).orElse(object))
                 .toList();
@@ -169,6 +171,14 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
                         .map(agent()::applyTo)
                         .toList()
                 : Template.read(addon.title(), values);
+    }
+
+    private Stream<TenantObject> withSettings(Addon addon) {
+        return read(addon).stream().map(pods(addon)::applyTo);
+    }
+
+    private PodSettings pods(Addon addon) {
+        return PodSettings.of(addon, tenant.addons());
     }
 
     private AgentSettings agent() {

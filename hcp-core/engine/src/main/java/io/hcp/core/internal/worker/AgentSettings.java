@@ -40,8 +40,8 @@ record AgentSettings(KonnectivityAgentProfile agent) {
         if (!Addon.isWorkload(object) || variant().isEmpty()) {
             return object;
         }
-        Map<String, Object> tree = map(new Load(LoadSettings.builder().build()).loadFromString(object.json()));
-        Map<String, Object> pod = child(child(child(tree, "spec"), "template"), "spec");
+        Map<String, Object> tree = parse(object);
+        Map<String, Object> pod = pod(tree);
         Map<String, Object> container = map(list(pod, "containers").get(0));
         container.put("args", arguments(list(container, "args")));
         container.put("resources", toTree(ResourceProfile.class, ClusterDefaults.sidecar(agent.resources(), REQUESTS)));
@@ -76,8 +76,17 @@ record AgentSettings(KonnectivityAgentProfile agent) {
      * because the spec has the same format for these types.
      */
     @SuppressWarnings("unchecked")
-    private static <T> Object toTree(Class<T> type, T value) {
+    static <T> Object toTree(Class<T> type, T value) {
         return ((Codec<T>) Objects.requireNonNull(ModelCodecs.ALL.get(type))).write(value);
+    }
+
+    static Map<String, Object> parse(TenantObject object) {
+        return map(new Load(LoadSettings.builder().build()).loadFromString(object.json()));
+    }
+
+    /** Returns the pod spec in a workload's tree. */
+    static Map<String, Object> pod(Map<String, Object> workload) {
+        return child(child(child(workload, "spec"), "template"), "spec");
     }
 
     private static Map<String, Object> child(Map<String, Object> tree, String name) {

@@ -4,6 +4,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Images;
 import io.hcp.core.internal.blueprint.TenantObject;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
@@ -39,7 +40,7 @@ public record NodeKeys(TenantControlPlane tenant, String id, String authorities,
     /** Returns the Job that runs the script on a node. */
     public TenantObject job(String node) {
         String name = NAME + "-" + UUID.nameUUIDFromBytes((id + " " + node).getBytes(StandardCharsets.UTF_8));
-        return Template.read(
+        TenantObject job = Template.read(
                         "node-keys-job",
                         Map.of(
                                 "name",
@@ -53,6 +54,7 @@ public record NodeKeys(TenantControlPlane tenant, String id, String authorities,
                                 "busybox",
                                 Images.busybox(tenant)))
                 .get(0);
+        return new PodSettings(List.of(), tenant.addons().imagePullSecrets()).applyTo(job);
     }
 
     /** Returns the shell command that the tenant's administrator can run instead of the Job. */

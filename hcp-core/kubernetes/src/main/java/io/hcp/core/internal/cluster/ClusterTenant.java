@@ -31,6 +31,7 @@ import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.usage.TenantSample;
+import io.hcp.core.internal.worker.JoinCheck;
 import io.hcp.core.internal.worker.JoinTokenResources;
 import io.hcp.pki.Kubeconfig;
 import io.hcp.pki.TenantPki;
@@ -219,6 +220,7 @@ final class ClusterTenant implements EngineTenant {
     @Override
     public JoinToken joinToken(Instant expiry) {
         TenantControlPlane spec = spec();
+        JoinCheck.require(spec, base.resource.require().record().renderRevision());
         JoinTokenResources tokenResources = JoinTokenResources.of(
                 spec,
                 ReleaseCatalog.bundled().require(spec),

@@ -61,6 +61,7 @@ import io.hcp.core.internal.spec.rules.LocalRules;
 import io.hcp.core.internal.step.StepPlan;
 import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.usage.TenantSample;
+import io.hcp.core.internal.worker.JoinCheck;
 import io.hcp.core.internal.worker.JoinTokenResources;
 import io.hcp.konnectivity.TunnelCondition;
 import io.hcp.konnectivity.TunnelState;
@@ -386,6 +387,7 @@ final class MachineTenant implements EngineTenant {
     @Override
     public JoinToken joinToken(Instant expiry) {
         TenantRecord known = records.require();
+        JoinCheck.require(known.spec(), known.renderRevision());
         JoinTokenResources tokenResources = JoinTokenResources.of(
                 known.spec(),
                 ReleaseCatalog.bundled().require(known.spec()),

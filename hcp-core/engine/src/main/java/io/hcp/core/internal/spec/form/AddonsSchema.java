@@ -3,11 +3,13 @@ package io.hcp.core.internal.spec.form;
 import io.hcp.api.model.AddonsProfile;
 import io.hcp.api.model.ManifestPolicy;
 import io.hcp.api.model.ManifestSource;
+import io.hcp.api.model.Toleration;
 import io.hcp.core.internal.spec.codec.Codecs;
 import io.hcp.core.internal.spec.codec.CollectionCodecs;
 import io.hcp.core.internal.spec.codec.Field;
 import io.hcp.core.internal.spec.codec.ObjectCodec;
 import io.hcp.core.internal.spec.codec.Schema;
+import io.hcp.core.internal.spec.form.pod.PodSchemas;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,27 +44,15 @@ final class AddonsSchema {
             addon(
                     "coreDNS",
                     "CoreDNS add-on, which provides DNS for Services and pods.",
-                    List.of(Field.flag(
-                            "enabled",
-                            "Whether CoreDNS runs in the tenant cluster. Defaults to false.",
-                            AddonsProfile::coreDns,
-                            (b, enabled) -> b.coreDns(enabled)))),
+                    List.of(Field.optional("enabled", "Whether CoreDNS runs in the tenant cluster. Defaults to false.", Codecs.BOOLEAN, addons -> enabled(addons.coreDns(), addons.coreDnsTolerations()), (b, enabled) -> b.coreDns(enabled)), Field.collection("tolerations", "Taints that CoreDNS tolerates, in addition to CriticalAddonsOnly.", CollectionCodecs.list(PodSchemas.TOLERATION), AddonsProfile::coreDnsTolerations, (b, all) -> b.coreDnsTolerations(all)))),
             addon(
                     "kubeProxy",
                     "kube-proxy add-on, which routes Service traffic on the nodes.",
-                    List.of(Field.flag(
-                            "enabled",
-                            "Whether kube-proxy runs on every node. Defaults to false.",
-                            AddonsProfile::kubeProxy,
-                            (b, enabled) -> b.kubeProxy(enabled)))),
+                    List.of(Field.optional("enabled", "Whether kube-proxy runs on every node. Defaults to false.", Codecs.BOOLEAN, addons -> enabled(addons.kubeProxy(), addons.kubeProxyTolerations()), (b, enabled) -> b.kubeProxy(enabled)), Field.collection("tolerations", "Tolerations of kube-proxy. By default, all taints are tolerated.", CollectionCodecs.list(PodSchemas.TOLERATION), AddonsProfile::kubeProxyTolerations, (b, all) -> b.kubeProxyTolerations(all)))),
             addon(
                     "metricsServer",
                     "metrics-server add-on, which provides pod and node metrics for kubectl top and autoscalers.",
-                    List.of(Field.flag(
-                            "enabled",
-                            "Whether metrics-server runs in the tenant cluster. Defaults to false.",
-                            AddonsProfile::metricsServer,
-                            (b, enabled) -> b.metricsServer(enabled)))),
+                    List.of(Field.optional("enabled", "Whether metrics-server runs in the tenant cluster. Defaults to false.", Codecs.BOOLEAN, addons -> enabled(addons.metricsServer(), addons.metricsServerTolerations()), (b, enabled) -> b.metricsServer(enabled)), Field.collection("tolerations", "Tolerations of metrics-server.", CollectionCodecs.list(PodSchemas.TOLERATION), AddonsProfile::metricsServerTolerations, (b, all) -> b.metricsServerTolerations(all)))),
             addon(
                     "konnectivity",
                     "Konnectivity add-on, a tunnel from the API servers to nodes that they cannot reach directly.",
@@ -108,6 +98,7 @@ final class AddonsSchema {
                                     NodeSchemas.AGENT,
                                     AddonsProfile::konnectivityAgent,
                                     (b, value) -> b.konnectivityAgent(value)))),
+Field.collection("imagePullSecrets", "Names of the Secrets in namespace kube-system of the tenant cluster with which nodes pull the images of all add-ons.", CollectionCodecs.list(Codecs.TEXT), AddonsProfile::imagePullSecrets, (b, names) -> b.imagePullSecrets(names)),
             Field.collection(
                     "manifests",
                     "Additional manifests to apply to the tenant cluster, in this order, once its API server is available.",
@@ -124,6 +115,11 @@ final class AddonsSchema {
     private static Field<AddonsProfile, AddonsProfile.Builder> addon(
             String name, String description, List<Field<AddonsProfile, AddonsProfile.Builder>> fields) {
         return Field.nested(name, description, codec(fields)).lacking("enabled", builder -> builder.addUndecided(name));
+    }
+
+    /** Returns an add-on's {@code enabled} field. False is written only if the add-on has tolerations. */
+    private static Optional<Boolean> enabled(boolean enabled, List<Toleration> tolerations) {
+        return enabled || !tolerations.isEmpty() ? Optional.of(enabled) : Optional.empty();
     }
 
     /** Returns Konnectivity's {@code enabled} field. False is written only if other Konnectivity fields are set. */

@@ -8,6 +8,7 @@ import io.hcp.api.model.AffinityProfile;
 import io.hcp.api.model.AuditPolicy;
 import io.hcp.api.model.AuditResources;
 import io.hcp.api.model.AuditRule;
+import io.hcp.api.model.AuthorizationWebhook;
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.ClaimMapping;
 import io.hcp.api.model.CloudNativePg;
@@ -125,6 +126,7 @@ public final class ModelCodecs {
             entry(AuditPolicy.class, AuditSchema.POLICY),
             entry(AuditResources.class, AuditSchema.RESOURCES),
             entry(AuditRule.class, AuditSchema.RULE),
+            entry(AuthorizationWebhook.class, AuthorizationSchema.WEBHOOK),
             entry(Cidr.class, Codecs.CIDR),
             entry(ClaimMapping.class, AuthenticationSchema.MAPPING),
             entry(CloudNativePg.class, CloudNativePgSchema.CLUSTER),

@@ -32,7 +32,7 @@ final class FlagMapping {
     static void apply(Translation translation) {
         FlagMapping mapping = new FlagMapping(translation);
         mapping.convert("apiServer", Component.KUBE_APISERVER, mapping::apiServer);
-        mapping.convert("controllerManager", Component.KUBE_CONTROLLER_MANAGER, flags -> {});
+        mapping.convert("controllerManager", Component.KUBE_CONTROLLER_MANAGER, mapping::controllerManager);
         mapping.convert("scheduler", Component.KUBE_SCHEDULER, flags -> {});
         mapping.sidecar("kine", TenantMapping.DEPLOYMENT + "extraArgs.kine", TenantMapping.CONTROL_PLANE + "kine");
         mapping.sidecar(
@@ -99,6 +99,15 @@ final class FlagMapping {
 
         issuers(flags);
         OidcMapping.apply(translation, flags);
+        AuthorizationMapping.apply(translation, flags);
+    }
+
+    private void controllerManager(CommandLine flags) {
+        String flag = "allocate-node-cidrs";
+        if (flags.has(flag, "false")) {
+            flags.take(flag);
+            translation.target.put(NetworkMapping.NETWORK + "allocateNodeCidrs", false, flags.path(flag));
+        }
     }
 
     /**

@@ -40,6 +40,7 @@ final class NetworkMapping {
         translation.move(NETWORK + "loadBalancerSourceRanges", NETWORK + "loadBalancerSourceRanges");
         put("port", source.take(NETWORK + "port").orElse(PORT));
         put("egressPolicy", "Unrestricted");
+        families();
         source.texts(NETWORK + "certSANs").forEach(this::addName);
         source.text(NETWORK + "address").ifPresent(address -> address(address, exposure));
         source.text(NETWORK + "advertiseAddress").ifPresent(this::advertised);
@@ -58,6 +59,19 @@ final class NetworkMapping {
 
     private void put(String field, Object value) {
         translation.target.put(NETWORK + field, value, NETWORK + field);
+    }
+
+    /** Converts the Service's IP families. hcp derives the policy from their number. */
+    private void families() {
+        List<String> families = source.texts(SERVICE + "ipFamilies");
+        translation.target.put(NETWORK + "ipFamilies", families, SERVICE + "ipFamilies");
+        String derived = families.size() > 1 ? "RequireDualStack" : "SingleStack";
+        source.text(SERVICE + "ipFamilyPolicy")
+                .filter(policy -> !policy.equals(derived))
+                .ifPresent(policy -> translation.note(
+                        SERVICE + "ipFamilyPolicy",
+                        "The policy follows from the number of ipFamilies, and is " + derived + ".",
+                        "Name both families in networkProfile.ipFamilies if the under cluster is dual-stack, and otherwise one."));
     }
 
     private void addName(String name) {

@@ -20,6 +20,8 @@ public final class ClusterRules {
             ClusterRules::name,
             ClusterRules::address,
             FamilyRule::check,
+            ServiceFamilyRules::check,
+            FileRules::check,
             ClusterRules::ending,
             ClusterRules::audit,
             ClusterRules::probes,

@@ -3,6 +3,7 @@ package io.hcp.core.internal.spec.rules;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
+import io.hcp.core.internal.spec.form.AuthorizationSchema;
 import io.hcp.core.internal.spec.form.Documents;
 import java.time.Duration;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class LocalRules {
             LocalRules::quota,
             LocalRules::maintenance,
             LocalRules::pods,
+            LocalRules::webhooks,
             LocalRules::ports);
 
     private static final String CODE = "NotSupportedByBackend";
@@ -53,6 +55,9 @@ public final class LocalRules {
                 .ifPresent(policy -> problems.add(CODE, PATH + "externalTrafficPolicy", policy, NO_SERVICE));
         network.hostname().ifPresent(name -> problems.add(CODE, PATH + "hostname", name, NO_SERVICE));
         network.nodePort().ifPresent(port -> problems.add(CODE, PATH + "nodePort", port, NO_SERVICE));
+        if (!network.ipFamilies().isEmpty()) {
+            problems.add(CODE, PATH + "ipFamilies", network.ipFamilies(), NO_SERVICE);
+        }
         if (!network.loadBalancerSourceRanges().isEmpty()) {
             problems.add(CODE, PATH + "loadBalancerSourceRanges", network.loadBalancerSourceRanges(), NO_SERVICE);
         }
@@ -106,6 +111,14 @@ public final class LocalRules {
                         "spec.addons.konnectivity.port",
                         port,
                         "use a port from " + FIRST_UNPRIVILEGED_PORT + " to " + LAST_REGISTERED_PORT));
+    }
+
+    private static void webhooks(TenantControlPlane tenant, Problems problems) {
+        Items.each(
+                AuthorizationSchema.WEBHOOKS,
+                tenant.kubernetes().authorizationWebhooks(),
+                (path, webhook) -> webhook.secretName().ifPresent(name -> problems.add(
+                        CODE, path + ".secretName", name, "use kubeconfigFile: local control planes have no Secrets")));
     }
 
     private static void quota(TenantControlPlane tenant, Problems problems) {

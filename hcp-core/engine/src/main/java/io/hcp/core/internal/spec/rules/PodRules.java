@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.rules;
 
+import io.hcp.api.model.AddonsProfile;
 import io.hcp.api.model.PodProfile;
 import io.hcp.api.model.RegistrySettings;
 import io.hcp.api.model.TaintEffect;
@@ -7,10 +8,13 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.Toleration;
 import io.hcp.api.model.TolerationOperator;
 import io.hcp.core.internal.spec.codec.Problems;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 
 /**
  * Validates the scheduling settings of pods, and the labels and annotations of the pods, the Deployment and the
@@ -18,7 +22,7 @@ import java.util.TreeSet;
  */
 public final class PodRules {
     public static final List<Rule> ALL = List.of(
-            PodRules::pods, PodRules::service, PodRules::deployment, PodRules::pullSecrets, PodRules::storageClass);
+            PodRules::pods, PodRules::service, PodRules::deployment, PodRules::pullSecrets, PodRules::addons, PodRules::storageClass);
 
     private static final String OBJECT_NAME = "use the name of an object: lower-case letters, digits, hyphens and dots";
 
@@ -149,6 +153,21 @@ public final class PodRules {
                     settings.imagePullSecrets().get(i),
                     problems);
         }
+    }
+
+    private static void addons(TenantControlPlane tenant, Problems problems) {
+        AddonsProfile addons = tenant.addons();
+        BiConsumer<String, Toleration> check = (path, toleration) -> toleration(path, toleration, problems);
+        Items.each("spec.addons.coreDNS.tolerations", addons.coreDnsTolerations(), check);
+        Items.each("spec.addons.kubeProxy.tolerations", addons.kubeProxyTolerations(), check);
+        Items.each("spec.addons.metricsServer.tolerations", addons.metricsServerTolerations(), check);
+        Set<String> seen = new HashSet<>();
+        Items.each("spec.addons.imagePullSecrets", addons.imagePullSecrets(), (path, name) -> {
+            name(path, name, problems);
+            if (Names.isSubdomain(name) && !seen.add(name)) {
+                problems.add("Duplicate", path, name, "use each name once");
+            }
+        });
     }
 
     private static void storageClass(TenantControlPlane tenant, Problems problems) {

@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
+import io.hcp.core.internal.worker.JoinCheck;
 import io.hcp.core.internal.worker.JoinTokenResources;
 import io.hcp.pki.Authority;
 import io.hcp.pki.Kubeconfig;
@@ -45,6 +46,7 @@ record CredentialIssuer(Pods pods, ServingTenant tenant, CredentialRequest reque
     }
 
     private IssuedCredential joinToken(Instant expiry) {
+        JoinCheck.require(tenant.spec(), tenant.renderRevision());
         JoinTokenResources tokenResources = JoinTokenResources.of(
                 tenant.spec(),
                 ReleaseCatalog.bundled().require(tenant.spec()),

@@ -8,4 +8,4 @@ import io.hcp.pki.TenantPki;
  *
  * @param pod the name of a ready replica
  */
-public record ServingTenant(TenantControlPlane spec, TenantPki authorities, String pod) {}
+public record ServingTenant(TenantControlPlane spec, TenantPki authorities, String pod, int renderRevision) {}

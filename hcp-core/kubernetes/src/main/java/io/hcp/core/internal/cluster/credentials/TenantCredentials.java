@@ -27,7 +27,7 @@ public record TenantCredentials(ClusterObjects objects, TenantResourceClient res
                     "wait until it is ready");
         }
         TenantControlPlane served = AcceptedSpecs.last(tenant.object()).orElseGet(record::servedSpec);
-        return new ServingTenant(served, apiServers.authorities(), apiServers.readyPod());
+        return new ServingTenant(served, apiServers.authorities(), apiServers.readyPod(), record.renderRevision());
     }
     /**
      * Revokes the credentials that came back with the tenant's old data, but whose TenantJoinToken or TenantKubeconfig

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.endpoint;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.IpFamily;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
@@ -113,6 +114,19 @@ public record EndpointPlanner(EndpointSteps steps) {
                         "the Service of tenant \"%s\" has clusterIP %s, which cannot be changed to %s"
                                 .formatted(spec.name(), assigned, desired.orElseThrow()),
                         "use networkProfile.address " + assigned + ", or another exposure"));
+    }
+
+    /** Blocks a change of the Service's primary IP family, which is immutable. */
+    public static Optional<Obstacle> changedFamily(TenantControlPlane spec, ObservedClusterTenant observed) {
+        List<IpFamily> desired = spec.networkProfile().ipFamilies();
+        return observed.live(Kind.SERVICE, spec.name())
+                .flatMap(found -> new ServiceView(found).primaryFamily())
+                .filter(primary -> !desired.isEmpty() && desired.get(0) != primary)
+                .map(primary -> new Obstacle(
+                        ErrorKind.BLOCKED,
+                        "spec.networkProfile.ipFamilies is %s, but the Service of tenant \"%s\" has the primary IP family %s, which cannot be changed"
+                                .formatted(desired, spec.name(), primary),
+                        "put " + primary + " first"));
     }
 
     private static ExposureType exposure(TenantControlPlane spec) {

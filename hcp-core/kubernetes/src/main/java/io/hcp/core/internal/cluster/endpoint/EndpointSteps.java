@@ -5,6 +5,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.IpFamily;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.Port;
 import io.hcp.api.model.TenantControlPlane;
@@ -20,6 +21,7 @@ import io.hcp.core.internal.spec.ClusterDefaults;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -192,18 +194,19 @@ public record EndpointSteps(
                 ? network.withHostname(api.hostname())
                 : network.withAddress(api.address()
                         .filter(address -> NodeProxy.isReachable(api))
-                        .orElseGet(this::nodeAddress));
+                        .orElseGet(() -> nodeAddress(api.ipFamilies())));
     }
 
-    private IpAddress nodeAddress() {
+    private IpAddress nodeAddress(List<IpFamily> families) {
         return objects.list(Kind.NODE, Map.of()).stream()
                 .filter(node -> !node.isDeleting()
                         && node.conditionMessage("Ready", "True").isPresent())
                 .flatMap(NodeNetworks::addresses)
+                .filter(address -> families.isEmpty() || families.get(0) == (address.isIpv4() ? IpFamily.IPV4 : IpFamily.IPV6))
                 .findFirst()
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.BLOCKED,
-                        "no node of the under cluster is ready and has an address",
+                        "no node of the under cluster is ready and has an address" + (families.isEmpty() ? "" : " of family " + families.get(0)),
                         "set networkProfile.address to that of a node"));
     }
 }

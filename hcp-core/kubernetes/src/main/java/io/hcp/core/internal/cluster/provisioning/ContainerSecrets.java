@@ -6,10 +6,14 @@ import io.hcp.api.model.AdditionalContainer;
 import io.hcp.api.model.AdditionalVolume;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.KmsPlugin;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.AuthorizationFile;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.view.DeploymentView;
+import io.hcp.core.internal.spec.form.AuthorizationSchema;
+import io.hcp.core.internal.spec.rules.Items;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,10 +22,12 @@ import java.util.function.Predicate;
 
 /**
  * Validates the Secrets that user-supplied containers can read. Only Secrets of type {@code hcp.io/containers} are
- * allowed, or of type {@code hcp.io/kms} for the KMS plugin.
+ * allowed, or of type {@code hcp.io/kms} for the KMS plugin, and {@code hcp.io/authorization} for an authorization
+ * webhook.
  */
 public record ContainerSecrets(UnderCluster cluster) {
     private static final String KMS_TYPE = "hcp.io/kms";
+    private static final String WEBHOOK_TYPE = "hcp.io/authorization";
     private static final String TYPE = "hcp.io/containers";
     private static final String PATH = "spec.controlPlane.";
 
@@ -29,17 +35,17 @@ public record ContainerSecrets(UnderCluster cluster) {
      * Rejects the spec if a Secret that its containers reference is missing or has the wrong type. The type check keeps
      * containers from reading the Secrets of datastores and of other tenants.
      */
-    void require(ControlPlaneProfile profile) {
-        require(profile, missing -> false);
+    void require(TenantControlPlane spec) {
+        require(spec, missing -> false);
     }
 
     /**
      * Checks the Secrets of a spec that has not changed since the last reconcile. The check is repeated because that
      * reconcile may have rejected the spec. A missing Secret is tolerated if the tenant's pods already reference it.
      */
-    void requireAgain(ControlPlaneProfile profile, TenantNames names) {
+    void requireAgain(TenantControlPlane spec, TenantNames names) {
         require(
-                profile,
+                spec,
                 missing -> cluster.objects()
                         .get(Kind.DEPLOYMENT, names.controlPlane())
                         .filter(deployment -> new DeploymentView(deployment)
@@ -49,7 +55,8 @@ public record ContainerSecrets(UnderCluster cluster) {
                         .isPresent());
     }
 
-    private void require(ControlPlaneProfile profile, Predicate<String> mayBeMissing) {
+    private void require(TenantControlPlane spec, Predicate<String> mayBeMissing) {
+        ControlPlaneProfile profile = spec.controlPlane();
         List<Problem> problems = new ArrayList<>();
         profile.kmsPlugin()
                 .flatMap(KmsPlugin::secretName)
@@ -61,6 +68,10 @@ public record ContainerSecrets(UnderCluster cluster) {
                 problems.add(problem("SecretNotForContainers", path, name, TYPE));
             }
         });
+        Items.each(AuthorizationSchema.WEBHOOKS, spec.kubernetes().authorizationWebhooks(), (path, webhook) -> webhook.secretName()
+                .filter(name -> !isForWebhook(name, mayBeMissing))
+                .ifPresent(name -> problems.add(problem(
+                        "SecretNotForWebhook", path + ".secretName", name, WEBHOOK_TYPE + " with the key " + AuthorizationFile.KEY))));
         if (!problems.isEmpty()) {
             throw new InvalidSpecException(problems);
         }
@@ -70,6 +81,14 @@ public record ContainerSecrets(UnderCluster cluster) {
         return cluster.objects()
                 .get(Kind.SECRET, name)
                 .map(secret -> secret.text("type").filter(type::equals).isPresent())
+                .orElseGet(() -> mayBeMissing.test(name));
+    }
+
+    private boolean isForWebhook(String name, Predicate<String> mayBeMissing) {
+        return cluster.objects()
+                .get(Kind.SECRET, name)
+                .map(secret -> secret.text("type").filter(WEBHOOK_TYPE::equals).isPresent()
+                        && secret.text("data", AuthorizationFile.KEY).isPresent())
                 .orElseGet(() -> mayBeMissing.test(name));
     }
 

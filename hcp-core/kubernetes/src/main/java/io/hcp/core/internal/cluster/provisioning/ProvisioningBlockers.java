@@ -30,6 +30,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                         datastore(),
                         EtcdPlanner.deletedClaims(plan),
                         EndpointPlanner.changedExposure(plan.spec(), observed()),
+                        EndpointPlanner.changedFamily(plan.spec(), observed()),
                         EndpointPlanner.changedClusterIp(plan.spec(), observed())));
     }
     /**

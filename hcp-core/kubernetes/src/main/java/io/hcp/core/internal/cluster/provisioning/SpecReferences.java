@@ -15,7 +15,7 @@ public record SpecReferences(
     /** Throws unless the Secrets exist and the tenant is allowed to use them. */
     public void require(TenantControlPlane spec) {
         namedCertificates.require(spec.networkProfile());
-        containerSecrets.require(spec.controlPlane());
+        containerSecrets.require(spec);
     }
     /**
      * Checks the Secrets of a spec that has not changed since the last reconcile. That reconcile may have rejected the
@@ -23,12 +23,12 @@ public record SpecReferences(
      */
     void requireAgain(TenantControlPlane spec, StoredTenant stored) {
         namedCertificates.requireAgain(spec.networkProfile(), stored);
-        containerSecrets.requireAgain(spec.controlPlane(), stored.secrets().names());
+        containerSecrets.requireAgain(spec, stored.secrets().names());
     }
 
     public void requireToRestore(TenantControlPlane spec) {
         namedCertificates.requireToRestore(spec.networkProfile());
-        containerSecrets.require(spec.controlPlane());
+        containerSecrets.require(spec);
     }
     /**
      * Throws unless the CAs of a new tenant can be created. Any CAs that the user provides must be usable, and this

@@ -36,11 +36,10 @@ import java.util.stream.Collectors;
  * ServiceAccount.
  *
  * @param profile the control plane's spec, with its defaults resolved
- * @param certificates the names of the Secrets with user-provided serving certificates
  * @param blueprint the component configs
  */
 public record ControlPlaneObjects(
-        ObjectMetadata metadata, ControlPlaneProfile profile, List<String> certificates, Blueprint blueprint) {
+        ObjectMetadata metadata, ControlPlaneProfile profile, SecretMounts secrets, Blueprint blueprint) {
     /** The default resource requests of kine. They suffice for up to a few hundred requests per second. */
     private static final ResourceProfile KINE = ResourceProfile.builder()
             .requests(amounts -> amounts.cpu("20m").memory("64Mi"))
@@ -175,9 +174,7 @@ public record ControlPlaneObjects(
         if (hasSocketVolume()) {
             volumes.add(Volumes.sockets());
         }
-        for (int i = 0; i < certificates.size(); i++) {
-            volumes.add(Volumes.certificate(certificates.get(i), i));
-        }
+        volumes.addAll(secrets.volumes());
         kms().flatMap(KmsContainer::volume).ifPresent(volumes::add);
         profile.additionalVolumes().stream().map(Additions::volume).forEach(volumes::add);
         return pods().spec(profile.registrySettings())
@@ -227,8 +224,8 @@ public record ControlPlaneObjects(
         if (hasSocketVolume() && (SIDECARS.contains(program) || program == Component.KUBE_APISERVER)) {
             container.addToVolumeMounts(Volumes.socketsMount());
         }
-        for (int i = 0; program == Component.KUBE_APISERVER && i < certificates.size(); i++) {
-            container.addToVolumeMounts(Volumes.certificateMount(certificates.get(i), i));
+        if (program == Component.KUBE_APISERVER) {
+            container.addAllToVolumeMounts(secrets.mounts());
         }
         kms().filter(any -> program == Component.KUBE_APISERVER)
                 .flatMap(KmsContainer::mount)
@@ -259,7 +256,7 @@ public record ControlPlaneObjects(
         return switch (program) {
             case KINE -> profile.kine().env();
             case KONNECTIVITY_SERVER -> profile.konnectivityServer().env();
-            case KUBE_APISERVER -> profile.apiServer().env();
+            case KUBE_APISERVER -> ProxyVariables.of(profile.apiServer().env(), blueprint);
             case KUBE_CONTROLLER_MANAGER -> profile.controllerManager().env();
             case KUBE_SCHEDULER -> profile.scheduler().env();
             case ETCD -> Map.of();

@@ -11,12 +11,14 @@ import io.fabric8.kubernetes.api.model.ServiceSpecBuilder;
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.IpFamily;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.Port;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -84,6 +86,7 @@ public record ServiceObjects(ObjectMetadata metadata) {
         ServiceSpecBuilder spec = new ServiceSpecBuilder()
                 .withType(exposure.toString())
                 .withSelector(metadata.selector(ObjectMetadata.CONTROL_PLANE));
+        setFamilies(spec, network.ipFamilies());
         place(network, port);
         switch (exposure) {
             case LOAD_BALANCER -> {
@@ -109,6 +112,13 @@ public record ServiceObjects(ObjectMetadata metadata) {
         return new ServiceBuilder()
                 .withMetadata(metadata.build())
                 .withSpec(spec.withPorts(port.build()).build());
+    }
+
+    private static void setFamilies(ServiceSpecBuilder spec, List<IpFamily> families) {
+        if (!families.isEmpty()) {
+            spec.withIpFamilies(families.stream().map(IpFamily::toString).toList())
+                    .withIpFamilyPolicy(families.size() == 1 ? "SingleStack" : "RequireDualStack");
+        }
     }
 
     /** Sets the spec's port as the node port or as the Service port, depending on the exposure. */

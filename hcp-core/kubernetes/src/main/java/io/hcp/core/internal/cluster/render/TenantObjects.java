@@ -77,7 +77,7 @@ public record TenantObjects(ObjectMetadata metadata, TenantControlPlane tenant, 
 
     public ControlPlaneObjects controlPlane() {
         return new ControlPlaneObjects(
-                metadata, tenant.controlPlane(), tenant.networkProfile().namedCertificates(), blueprint);
+                metadata, tenant.controlPlane(), SecretMounts.of(tenant), blueprint);
     }
 
     /**

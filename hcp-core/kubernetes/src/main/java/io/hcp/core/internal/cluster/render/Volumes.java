@@ -15,6 +15,7 @@ import io.hcp.api.model.Component;
 import io.hcp.api.model.StorageProfile;
 import io.hcp.core.internal.blueprint.ComponentBlueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -57,10 +58,10 @@ final class Volumes {
                 .build();
     }
 
-    /** Returns the volume of a user-provided serving certificate. */
-    static Volume certificate(String secret, int number) {
+    /** Returns a volume with all keys of a user's Secret. */
+    static Volume wholeSecret(String name, String secret) {
         return new VolumeBuilder()
-                .withName(CERTIFICATE + number)
+                .withName(name)
                 .withNewSecret()
                 .withSecretName(secret)
                 .withDefaultMode(MODE)
@@ -68,10 +69,10 @@ final class Volumes {
                 .build();
     }
 
-    static VolumeMount certificateMount(String secret, int number) {
+    static VolumeMount readOnly(String name, Path directory) {
         return new VolumeMountBuilder()
-                .withName(CERTIFICATE + number)
-                .withMountPath(PodTopology.NAMED_CERTIFICATES.resolve(secret).toString())
+                .withName(name)
+                .withMountPath(directory.toString())
                 .withReadOnly(true)
                 .build();
     }

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.view;
 
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.IpFamily;
 import io.hcp.api.model.Port;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import java.util.Arrays;
@@ -22,6 +23,11 @@ public record ServiceView(ClusterObject object) {
                 .filter(ip -> !ip.isEmpty() && !ip.equals("None"))
                 .map(IpAddress::parse);
     }
+    /** Returns the IP family of the cluster IP; empty for a headless Service. */
+    public Optional<IpFamily> primaryFamily() {
+        return clusterIp().map(address -> address.isIpv4() ? IpFamily.IPV4 : IpFamily.IPV6);
+    }
+
     /** Returns {@code spec.loadBalancerIP}. */
     public Optional<IpAddress> requestedAddress() {
         return object.text("spec", "loadBalancerIP").map(IpAddress::parse);

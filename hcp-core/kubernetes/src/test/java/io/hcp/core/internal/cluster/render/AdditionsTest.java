@@ -14,6 +14,7 @@ import io.hcp.api.error.Problem;
 import io.hcp.api.model.AdditionalContainer;
 import io.hcp.api.model.AdditionalVolume;
 import io.hcp.api.model.AffinityProfile;
+import io.hcp.api.model.AuthorizationWebhook;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.NodeAddressType;
 import io.hcp.api.model.SpreadConstraint;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the containers, volumes and other settings that users add to control plane pods. */
 class AdditionsTest {
+    private static final SecretMounts SECRETS = new SecretMounts(List.of("a"), List.of(AuthorizationWebhook.builder().name("b").secretName("b").build()));
     private static final String AFFINITY = """
             nodeAffinity:
               requiredDuringSchedulingIgnoredDuringExecution:
@@ -265,7 +267,7 @@ class AdditionsTest {
         List<Container> containers = Stream.concat(pod.getInitContainers().stream(), pod.getContainers().stream())
                 .toList();
 
-        Stream.concat(pod.getVolumes().stream(), Stream.of(Volumes.certificate("a", 0)))
+        Stream.concat(pod.getVolumes().stream(), SECRETS.volumes().stream())
                 .forEach(volume -> assertRefused(
                         c -> c.addAdditionalVolume(v -> v.name(volume.getName()).emptyDir(e -> {})), "NameReserved"));
         containers.forEach(ours -> assertRefused(
@@ -280,7 +282,7 @@ class AdditionsTest {
                         "NameReserved"));
         Stream.concat(
                         pod.getContainers().get(0).getVolumeMounts().stream(),
-                        Stream.of(Volumes.certificateMount("a", 0)))
+                        SECRETS.mounts().stream())
                 .forEach(mount -> assertRefused(
                         c -> c.addAdditionalVolume(v -> v.name("v").emptyDir(e -> {}))
                                 .apiServer(

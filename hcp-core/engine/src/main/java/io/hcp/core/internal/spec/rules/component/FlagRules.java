@@ -4,6 +4,7 @@ import io.hcp.api.model.Component;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.catalog.Flag;
 import io.hcp.core.internal.catalog.Release;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.spec.codec.Codecs;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 
 /** Validates the {@code extraArgs} of all components. */
 public final class FlagRules {
-    public static final List<Rule> ALL = List.of(FlagRules::extraArgs, FlagRules::sidecars);
+    public static final List<Rule> ALL = List.of(FlagRules::extraArgs, FlagRules::sidecars, FlagDependencies::check, ControllerRules::check, RuntimeConfigRules::check);
 
     /**
      * Matches valid flag names. Underscores are forbidden, because components treat them as hyphens. A user could
@@ -105,13 +106,18 @@ public final class FlagRules {
                             .find(version)
                             .ifPresent(release -> release.flag(component, name)
                                     .ifPresentOrElse(
-                                            flag -> FlagValues.remedy(flag.type(), value)
+                                            flag -> remedy(flag, value)
                                                     .filter(remedy -> text)
                                                     .ifPresent(remedy ->
                                                             problems.add("FlagValueInvalid", place, value, remedy)),
                                             () -> problems.add("FlagUnknown", place, name, unknown(release, name))));
                 }
             });
+        }
+
+        private Optional<String> remedy(Flag flag, String value) {
+            return FlagValues.remedy(flag.type(), value)
+                    .or(() -> component == Component.ETCD ? Optional.empty() : FlagLimits.remedy(flag.name(), value));
         }
 
         private String unknown(Release release, String name) {

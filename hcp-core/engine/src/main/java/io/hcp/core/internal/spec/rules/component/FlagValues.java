@@ -57,6 +57,21 @@ public final class FlagValues {
                 : Optional.empty();
     }
 
+    /** Returns the value of an integer or floating-point flag, or empty if it is no number. */
+    static Optional<Double> number(String value) {
+        if (value.length() > MAX_NUMBER_LENGTH) {
+            return Optional.empty();
+        }
+        Matcher matcher = INTEGER.matcher(value);
+        for (int i = 0; matcher.matches() && i < BASES.length; i++) {
+            String digits = matcher.group(i + 2);
+            if (digits != null) {
+                return Optional.of(new BigInteger(matcher.group(1) + digits, BASES[i]).doubleValue());
+            }
+        }
+        return FLOAT.matcher(value).matches() ? Optional.of(Double.valueOf(value)) : Optional.empty();
+    }
+
     private static Optional<String> unless(boolean fine, String remedy) {
         return fine ? Optional.empty() : Optional.of(remedy);
     }

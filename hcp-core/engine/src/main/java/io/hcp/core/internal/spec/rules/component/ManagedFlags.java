@@ -1,6 +1,7 @@
 package io.hcp.core.internal.spec.rules.component;
 
 import io.hcp.api.model.Component;
+import io.hcp.core.internal.spec.form.AuthorizationSchema;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +94,7 @@ final class ManagedFlags {
         put(flags, field("spec.kubernetes.serviceAccountIssuer"), "service-account-issuer", "service-account-jwks-uri");
         put(flags, ISOLATION, "service-account-lookup");
         put(flags, ISOLATION, "service-account-key-file", "service-account-signing-*");
-        put(flags, "leave it out: hcp needs the modes Node and RBAC", "authorization-*");
+        put(flags, "leave it out: Node and RBAC are always on. For a webhook, " + field(AuthorizationSchema.WEBHOOKS), "authorization-*");
         put(
                 flags,
                 "leave it out: static tokens cannot be revoked; request a kubeconfig, or use the field "
@@ -104,7 +105,8 @@ final class ManagedFlags {
 
     private static Map<String, String> controllerManager() {
         Map<String, String> flags = client();
-        put(flags, PODS, "cluster-cidr", "allocate-node-cidrs");
+        put(flags, PODS, "cluster-cidr");
+        put(flags, field("spec.networkProfile.allocateNodeCidrs"), "allocate-node-cidrs");
         put(flags, SERVICES, "service-cluster-ip-range");
         put(flags, ISOLATION, "cluster-name", "root-ca-file", "service-account-private-key-file");
         put(flags, ISOLATION, "use-service-account-credentials");
