@@ -15,10 +15,12 @@ import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.ExternalTrafficPolicy;
 import io.hcp.api.model.ImagePullPolicy;
+import io.hcp.api.model.IpFamily;
 import io.hcp.api.model.KeyAlgorithm;
 import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.TokenRule;
+import io.hcp.api.model.WebhookPosition;
 import io.hcp.core.fixture.Goldens;
 import io.hcp.core.fixture.SpecGenerator;
 import io.hcp.core.fixture.Tenants;
@@ -257,6 +259,7 @@ class ManifestsTest {
                                         .expression("!user.username.startsWith('system:')")
                                         .message("reserved")
                                         .build()))
+                        .addAuthorizationWebhook(w -> w.name("policy").secretName("acme-policy").position(WebhookPosition.BEFORE_RBAC).timeout(Duration.ofSeconds(5)))
                         .auditPolicy(a -> a.omitManagedFields(true)
                                 .addOmitStage(AuditStage.REQUEST_RECEIVED)
                                 .addRule(r -> r.level(AuditLevel.NONE).addNonResourceUrls("/healthz*", "/version"))
@@ -277,6 +280,7 @@ class ManifestsTest {
                 .networkProfile(n -> n.exposure(ExposureType.LOAD_BALANCER)
                         .loadBalancerClass("example.com/internal")
                         .externalTrafficPolicy(ExternalTrafficPolicy.LOCAL)
+                        .addIpFamilies(IpFamily.IPV4, IpFamily.IPV6).allocateNodeCidrs(false)
                         .loadBalancerSourceRanges("203.0.113.0/24")
                         .putServiceLabel("team", "platform")
                         .putServiceAnnotation("metallb.io/address-pool", "tenants")
