@@ -64,9 +64,15 @@ final class AdditionSamples {
 
     private static Stream<FieldSample> tolerations() {
         return Stream.of(
-                        PodSamples.tolerations("spec.addons.coreDNS.", (tenant, one) -> tenant.withAddons(a -> a.addCoreDnsToleration(one))),
-                        PodSamples.tolerations("spec.addons.kubeProxy.", (tenant, one) -> tenant.withAddons(a -> a.addKubeProxyToleration(one))),
-                        PodSamples.tolerations("spec.addons.metricsServer.", (tenant, one) -> tenant.withAddons(a -> a.addMetricsServerToleration(one))))
+                        PodSamples.tolerations(
+                                "spec.addons.coreDNS.",
+                                (tenant, one) -> tenant.withAddons(a -> a.addCoreDnsToleration(one))),
+                        PodSamples.tolerations(
+                                "spec.addons.kubeProxy.",
+                                (tenant, one) -> tenant.withAddons(a -> a.addKubeProxyToleration(one))),
+                        PodSamples.tolerations(
+                                "spec.addons.metricsServer.",
+                                (tenant, one) -> tenant.withAddons(a -> a.addMetricsServerToleration(one))))
                 .flatMap(samples -> samples);
     }
 

@@ -174,6 +174,7 @@ public final class FieldSamples {
                 network("certSANs", n -> n.addCertSan("api.acme.example")),
                 network("serviceCidrs", n -> n.serviceCidrs("10.32.0.0/16").dnsServiceIps("10.32.0.10")),
                 network("podCidrs", n -> n.podCidrs("10.33.0.0/16")),
+                network("allocateNodeCidrs", n -> n.allocateNodeCidrs(false)),
                 network("clusterDomain", n -> n.clusterDomain("acme.example")),
                 network("dnsServiceIPs", n -> n.dnsServiceIps("10.96.0.53")),
                 network(

@@ -16,7 +16,9 @@ final class WebhookSamples {
     static Stream<FieldSample> all() {
         return Stream.of(
                 sample("name", w -> {}),
-                FieldSamples.kubernetes(PATH + "secretName", k -> k.addAuthorizationWebhook(w -> w.name("policy").secretName("policy"))),
+                FieldSamples.kubernetes(
+                        PATH + "secretName",
+                        k -> k.addAuthorizationWebhook(w -> w.name("policy").secretName("policy"))),
                 sample("kubeconfigFile", w -> {}),
                 sample("position", w -> w.position(WebhookPosition.BEFORE_RBAC)),
                 sample("failurePolicy", w -> w.failurePolicy(WebhookFailurePolicy.DENY)),
@@ -33,6 +35,7 @@ final class WebhookSamples {
         return new FieldSample(
                 "spec.kubernetes." + PATH + field,
                 tenant -> tenant.withKubernetes(k -> k.addAuthorizationWebhook(webhook.andThen(change)))
-                        .withControlPlane(c -> c.registrySettings(r -> r.putImage("kube-apiserver", i -> i.tagSuffix("-policy")))));
+                        .withControlPlane(c ->
+                                c.registrySettings(r -> r.putImage("kube-apiserver", i -> i.tagSuffix("-policy")))));
     }
 }

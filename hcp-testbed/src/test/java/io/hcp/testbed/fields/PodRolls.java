@@ -27,7 +27,9 @@ final class PodRolls {
         world.applyAsOther(ClusterObject.named(Kind.CONFIG_MAP, "tenants", "cni"));
         world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "cloud").with("hcp.io/manifests", "type"));
         world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "vault").with("hcp.io/kms", "type"));
-        world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "policy").with("hcp.io/authorization", "type").with("YQ==", "data", "kubeconfig"));
+        world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "policy")
+                .with("hcp.io/authorization", "type")
+                .with("YQ==", "data", "kubeconfig"));
         hcp.apply(FieldSamples.base(NAME).withTenantId("t234bcdfghjkmnpq")).awaitReady(Duration.ofMinutes(10));
         base = hcp.get(NAME).orElseThrow().spec(); // with the address that it was given
     }

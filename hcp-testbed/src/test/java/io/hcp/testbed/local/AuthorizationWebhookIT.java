@@ -33,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+
 /** Runs a real control plane with one authorization webhook before RBAC, and one after it. */
 class AuthorizationWebhookIT {
     @RegisterExtension
@@ -46,13 +47,17 @@ class AuthorizationWebhookIT {
     void webhooks_aroundRbac_decideForUsersButCannotStopTheTenant() throws Exception {
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/guard", exchange -> answer(exchange, this::guard));
-        server.createContext("/grant", exchange -> answer(exchange, review -> "\"allowed\": " + review.contains("\"user\":\"guest\"")));
+        server.createContext(
+                "/grant",
+                exchange -> answer(exchange, review -> "\"allowed\": " + review.contains("\"user\":\"guest\"")));
         server.start();
         try (HostedControlPlanes hcp = TESTBED.open()) {
             try {
                 ControlPlane tenant = hcp.apply(spec(server)).awaitReady(LIMIT);
                 assertUsersAreChecked(tenant);
-                assertThat(guarded).isNotEmpty().noneMatch(review -> review.matches("(?s).*\"user\":\"(?:system|hcp):.*"));
+                assertThat(guarded)
+                        .isNotEmpty()
+                        .noneMatch(review -> review.matches("(?s).*\"user\":\"(?:system|hcp):.*"));
 
                 server.stop(0);
 
@@ -66,19 +71,27 @@ class AuthorizationWebhookIT {
     }
 
     private static void assertUsersAreChecked(ControlPlane tenant) {
-        assertThat(get(tenant, "jane", KubeconfigRequest.ADMINISTRATORS, "configmaps").exitCode()).isZero();
-        assertThat(get(tenant, "jane", KubeconfigRequest.ADMINISTRATORS, "secrets").output()).contains("Forbidden", "by the guard");
+        assertThat(get(tenant, "jane", KubeconfigRequest.ADMINISTRATORS, "configmaps")
+                        .exitCode())
+                .isZero();
+        assertThat(get(tenant, "jane", KubeconfigRequest.ADMINISTRATORS, "secrets")
+                        .output())
+                .contains("Forbidden", "by the guard");
         assertThat(get(tenant, "guest", "visitors", "configmaps").exitCode()).isZero();
         assertThat(get(tenant, "stranger", "visitors", "configmaps").output()).contains("Forbidden");
     }
 
     private static void assertOnlyUsersAreDenied(ControlPlane tenant) throws Exception {
-        assertThat(get(tenant, "jane", KubeconfigRequest.ADMINISTRATORS, "configmaps").exitCode()).isNotZero();
+        assertThat(get(tenant, "jane", KubeconfigRequest.ADMINISTRATORS, "configmaps")
+                        .exitCode())
+                .isNotZero();
         JoinToken token = tenant.joinToken(Duration.ofHours(1));
         // The signature shows that controller bootstrapsigner runs, although the flag controllers does not name it.
-        await().atMost(SOON).untilAsserted(() -> assertThat(
-                        anonymously(tenant, "/api/v1/namespaces/kube-public/configmaps/cluster-info").body())
-                .contains("jws-kubeconfig-" + token.id()));
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(anonymously(tenant, "/api/v1/namespaces/kube-public/configmaps/cluster-info")
+                                        .body())
+                                .contains("jws-kubeconfig-" + token.id()));
         assertThat(anonymously(tenant, "/readyz").statusCode()).isEqualTo(200);
         assertThat(anonymously(tenant, "/livez").statusCode()).isEqualTo(200);
     }
@@ -95,7 +108,9 @@ class AuthorizationWebhookIT {
         String grant = kubeconfig(server, "grant");
         return describe(NAME)
                 .withControlPlane(c -> c.controllerManager(m -> m.putExtraArg("controllers", "*,-nodeipam")))
-                .withKubernetes(k -> k.addAuthorizationWebhook(w -> w.name("grant").kubeconfigFile(grant).addMatchCondition("has(request.resourceAttributes)"))
+                .withKubernetes(k -> k.addAuthorizationWebhook(w -> w.name("grant")
+                                .kubeconfigFile(grant)
+                                .addMatchCondition("has(request.resourceAttributes)"))
                         .addAuthorizationWebhook(w -> w.name("guard")
                                 .kubeconfigFile(guard)
                                 .position(WebhookPosition.BEFORE_RBAC)
@@ -111,7 +126,9 @@ class AuthorizationWebhookIT {
                 current-context: a
                 contexts: [{name: a, context: {cluster: a}}]
                 clusters: [{name: a, cluster: {server: "http://127.0.0.1:%d/%s"}}]
-                """.formatted(server.getAddress().getPort(), name)).toString();
+                """.formatted(
+                                server.getAddress().getPort(), name))
+                .toString();
     }
 
     private static void answer(HttpExchange exchange, Function<String, String> status) throws IOException {
@@ -135,8 +152,10 @@ class AuthorizationWebhookIT {
         String authority = Files.readString(TESTBED.tenant(NAME).resolve("pki/ca-bundle.crt"));
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
-.sslContext(TlsContexts.client(Pem.certificates(authority)))
+                .sslContext(TlsContexts.client(Pem.certificates(authority)))
                 .build()
-                .send(HttpRequest.newBuilder(tenant.endpoint().resolve(path)).build(), HttpResponse.BodyHandlers.ofString());
+                .send(
+                        HttpRequest.newBuilder(tenant.endpoint().resolve(path)).build(),
+                        HttpResponse.BodyHandlers.ofString());
     }
 }

@@ -74,18 +74,34 @@ public final class AuthorizationFile {
         Map<String, Object> connection = new LinkedHashMap<>();
         connection.put("type", "KubeConfigFile");
         connection.put(
-                "kubeConfigFile", webhook.kubeconfigFile().orElseGet(() -> directory(webhook).resolve(KEY).toString()));
+                "kubeConfigFile",
+                webhook.kubeconfigFile()
+                        .orElseGet(() -> directory(webhook).resolve(KEY).toString()));
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("connectionInfo", connection);
         settings.put("timeout", duration(webhook.timeout().orElse(TIMEOUT)));
-        cache(settings, "authorizedTTL", "cacheAuthorizedRequests", webhook.authorizedTtl().orElse(AUTHORIZED_TTL));
-        cache(settings, "unauthorizedTTL", "cacheUnauthorizedRequests", webhook.unauthorizedTtl().orElse(UNAUTHORIZED_TTL));
-        settings.put("failurePolicy", webhook.failurePolicy().orElse(WebhookFailurePolicy.NO_OPINION).toString());
-        settings.put("subjectAccessReviewVersion", webhook.subjectAccessReviewVersion().orElse("v1"));
+        cache(
+                settings,
+                "authorizedTTL",
+                "cacheAuthorizedRequests",
+                webhook.authorizedTtl().orElse(AUTHORIZED_TTL));
+        cache(
+                settings,
+                "unauthorizedTTL",
+                "cacheUnauthorizedRequests",
+                webhook.unauthorizedTtl().orElse(UNAUTHORIZED_TTL));
+        settings.put(
+                "failurePolicy",
+                webhook.failurePolicy().orElse(WebhookFailurePolicy.NO_OPINION).toString());
+        settings.put(
+                "subjectAccessReviewVersion",
+                webhook.subjectAccessReviewVersion().orElse("v1"));
         settings.put("matchConditionSubjectAccessReviewVersion", "v1");
         settings.put(
                 "matchConditions",
-                Stream.concat(isBeforeRbac(webhook) ? Stream.of(NOT_ESSENTIAL) : Stream.<String>empty(), webhook.matchConditions().stream())
+                Stream.concat(
+                                isBeforeRbac(webhook) ? Stream.of(NOT_ESSENTIAL) : Stream.<String>empty(),
+                                webhook.matchConditions().stream())
                         .distinct()
                         .map(expression -> Map.of("expression", expression))
                         .toList());

@@ -34,7 +34,9 @@ final class ControllerManagerConfig {
                 .set("kube-api-qps", "200")
                 .set("kube-api-burst", "400");
         if (!input.tenant().networkProfile().podCidrs().isEmpty()) {
-            flags.set("allocate-node-cidrs", input.tenant().networkProfile().allocateNodeCidrs().orElse(true))
+            flags.set(
+                            "allocate-node-cidrs",
+                            input.tenant().networkProfile().allocateNodeCidrs().orElse(true))
                     .list("cluster-cidr", input.tenant().networkProfile().podCidrs());
         }
         flags.add(input.placed(Component.KUBE_CONTROLLER_MANAGER))

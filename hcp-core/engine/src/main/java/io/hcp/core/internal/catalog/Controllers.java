@@ -69,9 +69,10 @@ public record Controllers(List<String> items) {
 
     /** Adds the controllers that bootstrap tokens need, unless an item names them. */
     public Controllers withTokenControllers() {
-        return new Controllers(
-                Stream.concat(items.stream(), FOR_TOKENS.stream().filter(alias -> choice(alias).isEmpty()))
-                        .toList());
+        return new Controllers(Stream.concat(
+                        items.stream(),
+                        FOR_TOKENS.stream().filter(alias -> choice(alias).isEmpty()))
+                .toList());
     }
 
     /** Returns whether the controller with this alias runs. */

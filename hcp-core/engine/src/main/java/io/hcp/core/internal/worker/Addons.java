@@ -39,7 +39,9 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
      */
     public String publishedState() {
         List<String> parts = new ArrayList<>(List.of(server.toString()));
-        enabled().map(addon -> addon.title() + "=" + variant(addon) + pods(addon).variant()).forEach(parts::add);
+        enabled()
+                .map(addon -> addon.title() + "=" + variant(addon) + pods(addon).variant())
+                .forEach(parts::add);
         return String.join(SEPARATOR, parts);
     }
 
@@ -129,7 +131,9 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
         boolean has = published.stream()
                 .flatMap(text -> Stream.of(text.split(SEPARATOR)))
                 .anyMatch(part -> part.startsWith(Addon.KONNECTIVITY.title() + "=") && !part.endsWith("="));
-        return has || !Addon.KONNECTIVITY.isEnabled(tenant) ? List.of() : withSettings(Addon.KONNECTIVITY).toList();
+        return has || !Addon.KONNECTIVITY.isEnabled(tenant)
+                ? List.of()
+                : withSettings(Addon.KONNECTIVITY).toList();
     }
 
     /**

@@ -19,15 +19,17 @@ record PodSettings(List<Toleration> tolerations, List<String> pullSecrets) {
             .build();
 
     static PodSettings of(Addon addon, AddonsProfile addons) {
-        List<Toleration> tolerations =
-                switch (addon) {
-                    case COREDNS -> addons.coreDnsTolerations().isEmpty()
-                            ? List.of()
-                            : Stream.concat(Stream.of(CRITICAL), addons.coreDnsTolerations().stream()).distinct().toList();
-                    case KUBE_PROXY -> addons.kubeProxyTolerations();
-                    case METRICS_SERVER -> addons.metricsServerTolerations();
-                    case KONNECTIVITY, KUBELETS, NODE_PROXY -> List.of(); // AgentSettings has those of the agents.
-                };
+        List<Toleration> tolerations = switch (addon) {
+            case COREDNS ->
+                addons.coreDnsTolerations().isEmpty()
+                        ? List.of()
+                        : Stream.concat(Stream.of(CRITICAL), addons.coreDnsTolerations().stream())
+                                .distinct()
+                                .toList();
+            case KUBE_PROXY -> addons.kubeProxyTolerations();
+            case METRICS_SERVER -> addons.metricsServerTolerations();
+            case KONNECTIVITY, KUBELETS, NODE_PROXY -> List.of(); // AgentSettings has those of the agents.
+        };
         return new PodSettings(tolerations, addon == Addon.KUBELETS ? List.of() : addons.imagePullSecrets());
     }
 
@@ -38,7 +40,8 @@ record PodSettings(List<Toleration> tolerations, List<String> pullSecrets) {
 
     /** Applies the settings to a workload or Job. Returns any other object unchanged. */
     TenantObject applyTo(TenantObject object) {
-        if (fields().isEmpty() || !(Addon.isWorkload(object) || object.collection().endsWith("/jobs"))) {
+        if (fields().isEmpty()
+                || !(Addon.isWorkload(object) || object.collection().endsWith("/jobs"))) {
             return object;
         }
         Map<String, Object> tree = AgentSettings.parse(object);
@@ -49,10 +52,16 @@ record PodSettings(List<Toleration> tolerations, List<String> pullSecrets) {
     private Map<String, Object> fields() {
         Map<String, Object> fields = new TreeMap<>();
         if (!tolerations.isEmpty()) {
-            fields.put("tolerations", tolerations.stream().map(one -> AgentSettings.toTree(Toleration.class, one)).toList());
+            fields.put(
+                    "tolerations",
+                    tolerations.stream()
+                            .map(one -> AgentSettings.toTree(Toleration.class, one))
+                            .toList());
         }
         if (!pullSecrets.isEmpty()) {
-            fields.put("imagePullSecrets", pullSecrets.stream().map(name -> Map.of("name", name)).toList());
+            fields.put(
+                    "imagePullSecrets",
+                    pullSecrets.stream().map(name -> Map.of("name", name)).toList());
         }
         return fields;
     }

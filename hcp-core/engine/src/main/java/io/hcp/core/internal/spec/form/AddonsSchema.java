@@ -44,15 +44,51 @@ final class AddonsSchema {
             addon(
                     "coreDNS",
                     "CoreDNS add-on, which provides DNS for Services and pods.",
-                    List.of(Field.optional("enabled", "Whether CoreDNS runs in the tenant cluster. Defaults to false.", Codecs.BOOLEAN, addons -> enabled(addons.coreDns(), addons.coreDnsTolerations()), (b, enabled) -> b.coreDns(enabled)), Field.collection("tolerations", "Taints that CoreDNS tolerates, in addition to CriticalAddonsOnly.", CollectionCodecs.list(PodSchemas.TOLERATION), AddonsProfile::coreDnsTolerations, (b, all) -> b.coreDnsTolerations(all)))),
+                    List.of(
+                            Field.optional(
+                                    "enabled",
+                                    "Whether CoreDNS runs in the tenant cluster. Defaults to false.",
+                                    Codecs.BOOLEAN,
+                                    addons -> enabled(addons.coreDns(), addons.coreDnsTolerations()),
+                                    (b, enabled) -> b.coreDns(enabled)),
+                            Field.collection(
+                                    "tolerations",
+                                    "Taints that CoreDNS tolerates, in addition to CriticalAddonsOnly.",
+                                    CollectionCodecs.list(PodSchemas.TOLERATION),
+                                    AddonsProfile::coreDnsTolerations,
+                                    (b, all) -> b.coreDnsTolerations(all)))),
             addon(
                     "kubeProxy",
                     "kube-proxy add-on, which routes Service traffic on the nodes.",
-                    List.of(Field.optional("enabled", "Whether kube-proxy runs on every node. Defaults to false.", Codecs.BOOLEAN, addons -> enabled(addons.kubeProxy(), addons.kubeProxyTolerations()), (b, enabled) -> b.kubeProxy(enabled)), Field.collection("tolerations", "Tolerations of kube-proxy. By default, all taints are tolerated.", CollectionCodecs.list(PodSchemas.TOLERATION), AddonsProfile::kubeProxyTolerations, (b, all) -> b.kubeProxyTolerations(all)))),
+                    List.of(
+                            Field.optional(
+                                    "enabled",
+                                    "Whether kube-proxy runs on every node. Defaults to false.",
+                                    Codecs.BOOLEAN,
+                                    addons -> enabled(addons.kubeProxy(), addons.kubeProxyTolerations()),
+                                    (b, enabled) -> b.kubeProxy(enabled)),
+                            Field.collection(
+                                    "tolerations",
+                                    "Tolerations of kube-proxy. By default, all taints are tolerated.",
+                                    CollectionCodecs.list(PodSchemas.TOLERATION),
+                                    AddonsProfile::kubeProxyTolerations,
+                                    (b, all) -> b.kubeProxyTolerations(all)))),
             addon(
                     "metricsServer",
                     "metrics-server add-on, which provides pod and node metrics for kubectl top and autoscalers.",
-                    List.of(Field.optional("enabled", "Whether metrics-server runs in the tenant cluster. Defaults to false.", Codecs.BOOLEAN, addons -> enabled(addons.metricsServer(), addons.metricsServerTolerations()), (b, enabled) -> b.metricsServer(enabled)), Field.collection("tolerations", "Tolerations of metrics-server.", CollectionCodecs.list(PodSchemas.TOLERATION), AddonsProfile::metricsServerTolerations, (b, all) -> b.metricsServerTolerations(all)))),
+                    List.of(
+                            Field.optional(
+                                    "enabled",
+                                    "Whether metrics-server runs in the tenant cluster. Defaults to false.",
+                                    Codecs.BOOLEAN,
+                                    addons -> enabled(addons.metricsServer(), addons.metricsServerTolerations()),
+                                    (b, enabled) -> b.metricsServer(enabled)),
+                            Field.collection(
+                                    "tolerations",
+                                    "Tolerations of metrics-server.",
+                                    CollectionCodecs.list(PodSchemas.TOLERATION),
+                                    AddonsProfile::metricsServerTolerations,
+                                    (b, all) -> b.metricsServerTolerations(all)))),
             addon(
                     "konnectivity",
                     "Konnectivity add-on, a tunnel from the API servers to nodes that they cannot reach directly.",
@@ -98,7 +134,12 @@ final class AddonsSchema {
                                     NodeSchemas.AGENT,
                                     AddonsProfile::konnectivityAgent,
                                     (b, value) -> b.konnectivityAgent(value)))),
-Field.collection("imagePullSecrets", "Names of the Secrets in namespace kube-system of the tenant cluster with which nodes pull the images of all add-ons.", CollectionCodecs.list(Codecs.TEXT), AddonsProfile::imagePullSecrets, (b, names) -> b.imagePullSecrets(names)),
+            Field.collection(
+                    "imagePullSecrets",
+                    "Names of the Secrets in namespace kube-system of the tenant cluster with which nodes pull the images of all add-ons.",
+                    CollectionCodecs.list(Codecs.TEXT),
+                    AddonsProfile::imagePullSecrets,
+                    (b, names) -> b.imagePullSecrets(names)),
             Field.collection(
                     "manifests",
                     "Additional manifests to apply to the tenant cluster, in this order, once its API server is available.",

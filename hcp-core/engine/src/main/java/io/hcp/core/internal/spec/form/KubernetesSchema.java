@@ -98,7 +98,10 @@ final class KubernetesSchema {
                                                     Codecs.oneOf(AnonymousAccess.values()),
                                                     KubernetesProfile::anonymousAccess,
                                                     (b, access) -> b.anonymousAccess(access))))),
-                    Field.nested("authorization", "Authorization settings of the API server.", AuthorizationSchema.AUTHORIZATION),
+                    Field.nested(
+                            "authorization",
+                            "Authorization settings of the API server.",
+                            AuthorizationSchema.AUTHORIZATION),
                     Field.optional(
                             "serviceAccountIssuer",
                             "Issuer of ServiceAccount tokens, as an https URL. Defaults to https://kubernetes.default.svc. followed by the cluster domain.",

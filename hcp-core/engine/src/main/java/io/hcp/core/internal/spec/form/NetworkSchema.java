@@ -57,7 +57,13 @@ final class NetworkSchema {
                                     Codecs.oneOf(ExternalTrafficPolicy.values()),
                                     NetworkProfile::externalTrafficPolicy,
                                     (b, policy) -> b.externalTrafficPolicy(policy)),
-Field.collection("ipFamilies", "IP families of the Services of the API server and Konnectivity. Two require a dual-stack under cluster. The first cannot be changed. Defaults to the under cluster's primary family.", CollectionCodecs.list(Codecs.oneOf(IpFamily.values())).limited(all -> all.maxItems(2)), NetworkProfile::ipFamilies, (b, families) -> b.ipFamilies(families)),
+                            Field.collection(
+                                    "ipFamilies",
+                                    "IP families of the Services of the API server and Konnectivity. Two require a dual-stack under cluster. The first cannot be changed. Defaults to the under cluster's primary family.",
+                                    CollectionCodecs.list(Codecs.oneOf(IpFamily.values()))
+                                            .limited(all -> all.maxItems(2)),
+                                    NetworkProfile::ipFamilies,
+                                    (b, families) -> b.ipFamilies(families)),
                             Field.map(
                                     "serviceLabels",
                                     "Additional labels of the API server's Service.",
@@ -119,7 +125,12 @@ Field.collection("ipFamilies", "IP families of the Services of the API server an
                                     RANGES,
                                     NetworkProfile::podCidrs,
                                     (b, ranges) -> b.podCidrs(ranges))),
-Field.optional("allocateNodeCidrs", "Whether the controller manager gives each node a part of podCidrs. Defaults to true.", Codecs.BOOLEAN, NetworkProfile::allocateNodeCidrs, (b, allocate) -> b.allocateNodeCidrs(allocate)),
+                            Field.optional(
+                                    "allocateNodeCidrs",
+                                    "Whether the controller manager gives each node a part of podCidrs. Defaults to true.",
+                                    Codecs.BOOLEAN,
+                                    NetworkProfile::allocateNodeCidrs,
+                                    (b, allocate) -> b.allocateNodeCidrs(allocate)),
                             Field.immutable(Field.optional(
                                     "clusterDomain",
                                     "DNS domain of the tenant cluster. Defaults to cluster.local. Cannot be changed.",

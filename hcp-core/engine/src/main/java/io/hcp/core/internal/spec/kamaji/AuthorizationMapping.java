@@ -28,7 +28,9 @@ final class AuthorizationMapping {
         // These are the name, the timeout and the version that kube-apiserver uses with the flags.
         webhook.put("name", "default");
         webhook.put("timeout", "30s");
-        webhook.put("subjectAccessReviewVersion", flags.takeLast(WEBHOOK + "version").orElse("v1beta1"));
+        webhook.put(
+                "subjectAccessReviewVersion",
+                flags.takeLast(WEBHOOK + "version").orElse("v1beta1"));
         flags.takeLast(FILE).ifPresent(file -> webhook.put("kubeconfigFile", file));
         flags.takeLast(WEBHOOK + "cache-authorized-ttl").ifPresent(ttl -> webhook.put("authorizedTTL", ttl));
         flags.takeLast(WEBHOOK + "cache-unauthorized-ttl").ifPresent(ttl -> webhook.put("unauthorizedTTL", ttl));

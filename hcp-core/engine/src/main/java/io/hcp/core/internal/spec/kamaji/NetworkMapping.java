@@ -68,10 +68,11 @@ final class NetworkMapping {
         String derived = families.size() > 1 ? "RequireDualStack" : "SingleStack";
         source.text(SERVICE + "ipFamilyPolicy")
                 .filter(policy -> !policy.equals(derived))
-                .ifPresent(policy -> translation.note(
-                        SERVICE + "ipFamilyPolicy",
-                        "The policy follows from the number of ipFamilies, and is " + derived + ".",
-                        "Name both families in networkProfile.ipFamilies if the under cluster is dual-stack, and otherwise one."));
+                .ifPresent(
+                        policy -> translation.note(
+                                SERVICE + "ipFamilyPolicy",
+                                "The policy follows from the number of ipFamilies, and is " + derived + ".",
+                                "Name both families in networkProfile.ipFamilies if the under cluster is dual-stack, and otherwise one."));
     }
 
     private void addName(String name) {

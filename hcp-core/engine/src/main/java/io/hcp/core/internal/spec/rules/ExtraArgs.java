@@ -10,19 +10,25 @@ import java.util.Optional;
 /** The {@code extraArgs} of one Kubernetes component, for validation. */
 public record ExtraArgs(Component component, String field, ComponentProfile profile) {
     public static ExtraArgs apiServer(TenantControlPlane tenant) {
-        return new ExtraArgs(Component.KUBE_APISERVER, "apiServer", tenant.controlPlane().apiServer());
+        return new ExtraArgs(
+                Component.KUBE_APISERVER, "apiServer", tenant.controlPlane().apiServer());
     }
 
     public static ExtraArgs controllerManager(TenantControlPlane tenant) {
         return new ExtraArgs(
-                Component.KUBE_CONTROLLER_MANAGER, "controllerManager", tenant.controlPlane().controllerManager());
+                Component.KUBE_CONTROLLER_MANAGER,
+                "controllerManager",
+                tenant.controlPlane().controllerManager());
     }
 
     public static List<ExtraArgs> all(TenantControlPlane tenant) {
         return List.of(
                 apiServer(tenant),
                 controllerManager(tenant),
-                new ExtraArgs(Component.KUBE_SCHEDULER, "scheduler", tenant.controlPlane().scheduler()));
+                new ExtraArgs(
+                        Component.KUBE_SCHEDULER,
+                        "scheduler",
+                        tenant.controlPlane().scheduler()));
     }
 
     public Optional<String> get(String flag) {

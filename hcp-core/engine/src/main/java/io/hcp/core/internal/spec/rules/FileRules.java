@@ -58,12 +58,17 @@ public final class FileRules {
                         .flatMap(AdditionalVolume::emptyDir)
                         .isEmpty())
                 .ifPresent(file -> server.refuse(
-                        CODE, SOCKET, "use a path in /dev/shm, or in an emptyDir from the volumeMounts of apiServer", problems));
+                        CODE,
+                        SOCKET,
+                        "use a path in /dev/shm, or in an emptyDir from the volumeMounts of apiServer",
+                        problems));
         Items.each(
                 AuthorizationSchema.WEBHOOKS,
                 tenant.kubernetes().authorizationWebhooks(),
-                (path, webhook) -> webhook.kubeconfigFile().filter(file -> file.matches(ABSOLUTE)).ifPresent(file -> missing(file, server, plane)
-                        .ifPresent(remedy -> problems.add(CODE, path + ".kubeconfigFile", file, remedy))));
+                (path, webhook) -> webhook.kubeconfigFile()
+                        .filter(file -> file.matches(ABSOLUTE))
+                        .ifPresent(file -> missing(file, server, plane)
+                                .ifPresent(remedy -> problems.add(CODE, path + ".kubeconfigFile", file, remedy))));
     }
 
     /** Returns advice for the user if nothing can provide the file. */
@@ -73,8 +78,10 @@ public final class FileRules {
             // VolumeRules reports a mount without a volume.
             return volume(mount.get(), plane).flatMap(volume -> missingIn(volume, inner(file, mount.get()), plane));
         }
-        boolean ownImage = plane.registrySettings().images().containsKey(flags.component().binaryName());
-        boolean shared = file.startsWith(SHARED_MEMORY) && containers(plane).findAny().isPresent();
+        boolean ownImage =
+                plane.registrySettings().images().containsKey(flags.component().binaryName());
+        boolean shared =
+                file.startsWith(SHARED_MEMORY) && containers(plane).findAny().isPresent();
         return ownImage || shared
                 ? Optional.empty()
                 : Optional.of("add a volume with this file to spec.controlPlane.additionalVolumes, and mount it at the"
@@ -98,7 +105,9 @@ public final class FileRules {
                 .map(ConfigMapFiles::items)
                 .or(() -> volume.secret().map(SecretFiles::items))
                 .orElse(List.of());
-        boolean possible = items.isEmpty() ? !inner.contains("/") : items.stream().anyMatch(item -> item.path().equals(inner));
+        boolean possible = items.isEmpty()
+                ? !inner.contains("/")
+                : items.stream().anyMatch(item -> item.path().equals(inner));
         return possible
                 ? Optional.empty()
                 : Optional.of("add an entry with path " + inner + " to the items of volume " + volume.name());
@@ -122,7 +131,9 @@ public final class FileRules {
     }
 
     private static Optional<AdditionalVolume> volume(Mount mount, ControlPlaneProfile plane) {
-        return plane.additionalVolumes().stream().filter(volume -> volume.name().equals(mount.name())).findFirst();
+        return plane.additionalVolumes().stream()
+                .filter(volume -> volume.name().equals(mount.name()))
+                .findFirst();
     }
 
     private static Stream<AdditionalContainer> containers(ControlPlaneProfile plane) {

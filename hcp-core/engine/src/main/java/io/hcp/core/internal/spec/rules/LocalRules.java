@@ -117,8 +117,12 @@ public final class LocalRules {
         Items.each(
                 AuthorizationSchema.WEBHOOKS,
                 tenant.kubernetes().authorizationWebhooks(),
-                (path, webhook) -> webhook.secretName().ifPresent(name -> problems.add(
-                        CODE, path + ".secretName", name, "use kubeconfigFile: local control planes have no Secrets")));
+                (path, webhook) -> webhook.secretName()
+                        .ifPresent(name -> problems.add(
+                                CODE,
+                                path + ".secretName",
+                                name,
+                                "use kubeconfigFile: local control planes have no Secrets")));
     }
 
     private static void quota(TenantControlPlane tenant, Problems problems) {

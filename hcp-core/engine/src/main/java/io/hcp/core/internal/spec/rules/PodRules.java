@@ -22,7 +22,12 @@ import java.util.function.BiConsumer;
  */
 public final class PodRules {
     public static final List<Rule> ALL = List.of(
-            PodRules::pods, PodRules::service, PodRules::deployment, PodRules::pullSecrets, PodRules::addons, PodRules::storageClass);
+            PodRules::pods,
+            PodRules::service,
+            PodRules::deployment,
+            PodRules::pullSecrets,
+            PodRules::addons,
+            PodRules::storageClass);
 
     private static final String OBJECT_NAME = "use the name of an object: lower-case letters, digits, hyphens and dots";
 

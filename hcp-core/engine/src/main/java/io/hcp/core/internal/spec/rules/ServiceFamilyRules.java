@@ -30,16 +30,26 @@ final class ServiceFamilyRules {
         ExposureType exposure = network.exposure().orElse(ExposureType.LOAD_BALANCER);
         if (exposure == ExposureType.CLUSTER_IP) {
             // The Service's first cluster IP becomes the endpoint of the tenant's Service "kubernetes".
-            IpFamily primary = family(network.serviceCidrs().stream().findFirst().map(Cidr::isIpv4).orElse(true));
+            IpFamily primary = family(network.serviceCidrs().stream()
+                    .findFirst()
+                    .map(Cidr::isIpv4)
+                    .orElse(true));
             if (families.get(0) != primary) {
-                problems.add(CODE, PATH, families, "put " + primary + " first, or begin serviceCidrs with an " + families.get(0) + " range");
+                problems.add(
+                        CODE,
+                        PATH,
+                        families,
+                        "put " + primary + " first, or begin serviceCidrs with an " + families.get(0) + " range");
             }
         } else if (exposure == ExposureType.LOAD_BALANCER) {
             Stream.concat(network.address().stream(), tenant.addons().konnectivityAddress().stream())
                     .filter(address -> !NodeProxy.isOfNodes(address) && !families.contains(family(address.isIpv4())))
                     .findFirst()
                     .ifPresent(address -> problems.add(
-                            CODE, PATH, families, "put " + family(address.isIpv4()) + " first: the load balancer's address is " + address));
+                            CODE,
+                            PATH,
+                            families,
+                            "put " + family(address.isIpv4()) + " first: the load balancer's address is " + address));
         }
     }
 

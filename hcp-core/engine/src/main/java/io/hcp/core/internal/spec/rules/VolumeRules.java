@@ -26,8 +26,10 @@ public final class VolumeRules {
     private static final String PATH = "spec.controlPlane.";
 
     /** The volume names that hcp uses, including those of optional features. */
-    private static final Pattern RESERVED = Pattern.compile("sockets|kms-socket|certificate-\\d+|hcp-authorization-\\d+|(?:"
-            + Stream.of(Component.values()).map(Component::binaryName).collect(Collectors.joining("|")) + ")-files");
+    private static final Pattern RESERVED =
+            Pattern.compile("sockets|kms-socket|certificate-\\d+|hcp-authorization-\\d+|(?:"
+                    + Stream.of(Component.values()).map(Component::binaryName).collect(Collectors.joining("|"))
+                    + ")-files");
 
     /** The directories that a mount must not hide, because they hold keys, configuration, sockets or binaries. */
     private static final List<String> TAKEN = List.of(

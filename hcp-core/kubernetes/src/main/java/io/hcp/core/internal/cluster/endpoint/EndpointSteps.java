@@ -202,11 +202,13 @@ public record EndpointSteps(
                 .filter(node -> !node.isDeleting()
                         && node.conditionMessage("Ready", "True").isPresent())
                 .flatMap(NodeNetworks::addresses)
-                .filter(address -> families.isEmpty() || families.get(0) == (address.isIpv4() ? IpFamily.IPV4 : IpFamily.IPV6))
+                .filter(address ->
+                        families.isEmpty() || families.get(0) == (address.isIpv4() ? IpFamily.IPV4 : IpFamily.IPV6))
                 .findFirst()
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.BLOCKED,
-                        "no node of the under cluster is ready and has an address" + (families.isEmpty() ? "" : " of family " + families.get(0)),
+                        "no node of the under cluster is ready and has an address"
+                                + (families.isEmpty() ? "" : " of family " + families.get(0)),
                         "set networkProfile.address to that of a node"));
     }
 }

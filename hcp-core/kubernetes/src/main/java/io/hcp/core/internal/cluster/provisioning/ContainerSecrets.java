@@ -68,10 +68,16 @@ public record ContainerSecrets(UnderCluster cluster) {
                 problems.add(problem("SecretNotForContainers", path, name, TYPE));
             }
         });
-        Items.each(AuthorizationSchema.WEBHOOKS, spec.kubernetes().authorizationWebhooks(), (path, webhook) -> webhook.secretName()
-                .filter(name -> !isForWebhook(name, mayBeMissing))
-                .ifPresent(name -> problems.add(problem(
-                        "SecretNotForWebhook", path + ".secretName", name, WEBHOOK_TYPE + " with the key " + AuthorizationFile.KEY))));
+        Items.each(
+                AuthorizationSchema.WEBHOOKS,
+                spec.kubernetes().authorizationWebhooks(),
+                (path, webhook) -> webhook.secretName()
+                        .filter(name -> !isForWebhook(name, mayBeMissing))
+                        .ifPresent(name -> problems.add(problem(
+                                "SecretNotForWebhook",
+                                path + ".secretName",
+                                name,
+                                WEBHOOK_TYPE + " with the key " + AuthorizationFile.KEY))));
         if (!problems.isEmpty()) {
             throw new InvalidSpecException(problems);
         }

@@ -14,7 +14,8 @@ final class ProxyVariables {
 
     /** Returns the user's variables, with these destinations added to {@code NO_PROXY} if there is a proxy. */
     static Map<String, String> of(Map<String, String> variables, Blueprint blueprint) {
-        if (blueprint.revision() < Blueprint.MERGES_SETTINGS || value(variables, "HTTPS_PROXY").isEmpty()) {
+        if (blueprint.revision() < Blueprint.MERGES_SETTINGS
+                || value(variables, "HTTPS_PROXY").isEmpty()) {
             return variables;
         }
         Map<String, String> server = blueprint.of(Component.KUBE_APISERVER).flags();
@@ -26,7 +27,10 @@ final class ProxyVariables {
                         datastore,
                         Stream.of(".svc"),
                         items(server.getOrDefault("service-cluster-ip-range", "")),
-                        items(blueprint.of(Component.KUBE_CONTROLLER_MANAGER).flags().getOrDefault("cluster-cidr", "")))
+                        items(blueprint
+                                .of(Component.KUBE_CONTROLLER_MANAGER)
+                                .flags()
+                                .getOrDefault("cluster-cidr", "")))
                 .flatMap(items -> items)
                 .distinct()
                 .collect(Collectors.joining(","));

@@ -31,7 +31,8 @@ public record SecretMounts(List<String> certificates, List<AuthorizationWebhook>
             volumes.add(Volumes.wholeSecret(Volumes.CERTIFICATE + i, certificates.get(i)));
         }
         for (int i = 0; i < webhooks.size(); i++) {
-            volumes.add(Volumes.wholeSecret(WEBHOOK + i, webhooks.get(i).secretName().orElseThrow()));
+            volumes.add(Volumes.wholeSecret(
+                    WEBHOOK + i, webhooks.get(i).secretName().orElseThrow()));
         }
         return volumes;
     }
@@ -39,7 +40,8 @@ public record SecretMounts(List<String> certificates, List<AuthorizationWebhook>
     List<VolumeMount> mounts() {
         List<VolumeMount> mounts = new ArrayList<>();
         for (int i = 0; i < certificates.size(); i++) {
-            mounts.add(Volumes.readOnly(Volumes.CERTIFICATE + i, PodTopology.NAMED_CERTIFICATES.resolve(certificates.get(i))));
+            mounts.add(Volumes.readOnly(
+                    Volumes.CERTIFICATE + i, PodTopology.NAMED_CERTIFICATES.resolve(certificates.get(i))));
         }
         for (int i = 0; i < webhooks.size(); i++) {
             mounts.add(Volumes.readOnly(WEBHOOK + i, AuthorizationFile.directory(webhooks.get(i))));

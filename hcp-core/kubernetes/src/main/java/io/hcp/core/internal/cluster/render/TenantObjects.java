@@ -76,8 +76,7 @@ public record TenantObjects(ObjectMetadata metadata, TenantControlPlane tenant, 
     }
 
     public ControlPlaneObjects controlPlane() {
-        return new ControlPlaneObjects(
-                metadata, tenant.controlPlane(), SecretMounts.of(tenant), blueprint);
+        return new ControlPlaneObjects(metadata, tenant.controlPlane(), SecretMounts.of(tenant), blueprint);
     }
 
     /**

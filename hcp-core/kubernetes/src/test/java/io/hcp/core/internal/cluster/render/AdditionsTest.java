@@ -35,7 +35,9 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the containers, volumes and other settings that users add to control plane pods. */
 class AdditionsTest {
-    private static final SecretMounts SECRETS = new SecretMounts(List.of("a"), List.of(AuthorizationWebhook.builder().name("b").secretName("b").build()));
+    private static final SecretMounts SECRETS = new SecretMounts(
+            List.of("a"),
+            List.of(AuthorizationWebhook.builder().name("b").secretName("b").build()));
     private static final String AFFINITY = """
             nodeAffinity:
               requiredDuringSchedulingIgnoredDuringExecution:
@@ -280,9 +282,7 @@ class AdditionsTest {
                                 .addPort(p -> p.name(port.getName()).containerPort(port.getContainerPort()))),
                         "PortReserved",
                         "NameReserved"));
-        Stream.concat(
-                        pod.getContainers().get(0).getVolumeMounts().stream(),
-                        SECRETS.mounts().stream())
+        Stream.concat(pod.getContainers().get(0).getVolumeMounts().stream(), SECRETS.mounts().stream())
                 .forEach(mount -> assertRefused(
                         c -> c.addAdditionalVolume(v -> v.name("v").emptyDir(e -> {}))
                                 .apiServer(

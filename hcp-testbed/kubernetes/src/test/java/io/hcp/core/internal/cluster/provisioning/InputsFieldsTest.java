@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
 /** The fields for add-on pods, IP families, node CIDRs, proxies and authorization webhooks, on the Kubernetes backend. */
 class InputsFieldsTest {
     private static final Duration LIMIT = Duration.ofMinutes(10);
@@ -36,7 +37,8 @@ class InputsFieldsTest {
     private final HostedControlPlanes hcp = InMemoryPods.on(world.open());
 
     private static TenantControlPlane spec(String kubernetes, String fields) {
-        TenantControlPlane spec = Manifests.read("""
+        TenantControlPlane spec = Manifests.read(
+                """
                 {apiVersion: hcp.io/v1alpha1, kind: TenantControlPlane, metadata: {name: acme},
                  spec: {%s kubernetes: {%s version: 1.36.3}}}
                 """.formatted(fields.isEmpty() ? "" : fields + ",", kubernetes.isEmpty() ? "" : kubernetes + ","));
@@ -68,19 +70,23 @@ class InputsFieldsTest {
     }
 
     private void secret(String type, String key) {
-        world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "policy").with(type, "type").with(Map.of(key, "YQ=="), "data"));
+        world.applyAsOther(ClusterObject.named(Kind.SECRET, "tenants", "policy")
+                .with(type, "type")
+                .with(Map.of(key, "YQ=="), "data"));
     }
 
     @Test
     @DisplayName("1a: the controllers flag keeps joining possible")
     @Tag("remedy")
     void joinToken_signerDisabled_isRefusedUntilItRuns() {
-        ControlPlane tenant = apply("", "controlPlane: {controllerManager: {extraArgs: {controllers: '*,-bootstrapsigner'}}}");
+        ControlPlane tenant =
+                apply("", "controlPlane: {controllerManager: {extraArgs: {controllers: '*,-bootstrapsigner'}}}");
         assertThatThrownBy(() -> tenant.joinToken(Duration.ofHours(1))).hasMessageContaining("no machine can join");
 
         apply("", "controlPlane: {controllerManager: {extraArgs: {controllers: '*,-nodeipam'}}}");
 
-        assertThat(container("kube-controller-manager")).contains("--controllers=*,-nodeipam,bootstrapsigner,tokencleaner");
+        assertThat(container("kube-controller-manager"))
+                .contains("--controllers=*,-nodeipam,bootstrapsigner,tokencleaner");
         assertThat(tenant.joinToken(Duration.ofHours(1)).command()).startsWith("kubeadm join");
     }
 
@@ -101,7 +107,10 @@ class InputsFieldsTest {
         apply("", addons.formatted("", ""));
         ClusterObject replicas = live("Deployment acme");
 
-        apply("", addons.formatted("imagePullSecrets: [mirror],", ", tolerations: [{key: " + CLOUD + ", operator: Exists}]"));
+        apply(
+                "",
+                addons.formatted(
+                        "imagePullSecrets: [mirror],", ", tolerations: [{key: " + CLOUD + ", operator: Exists}]"));
 
         assertThat(paths).allSatisfy(path -> assertThat(workload(path)).contains(CLOUD, "imagePullSecrets", "mirror"));
         assertThat(workload("deployments/coredns")).contains("CriticalAddonsOnly");
@@ -115,12 +124,17 @@ class InputsFieldsTest {
 
     @Test
     void tolerations_ofADisabledAddon_areKept() {
-        assertThat(apply("", "addons: {coreDNS: {enabled: false, tolerations: [{operator: Exists}]}}").spec().addons().coreDnsTolerations())
+        assertThat(apply("", "addons: {coreDNS: {enabled: false, tolerations: [{operator: Exists}]}}")
+                        .spec()
+                        .addons()
+                        .coreDnsTolerations())
                 .hasSize(1);
     }
 
     @ParameterizedTest(name = "4d: ipFamilies [{0}]")
-    @CsvSource(delimiter = '|', value = {"IPv4 | SingleStack", "IPv4, IPv6 | RequireDualStack"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"IPv4 | SingleStack", "IPv4, IPv6 | RequireDualStack"})
     void ipFamilies_set_decideThePolicyOfBothServices(String families, String policy) {
         apply("", "networkProfile: {ipFamilies: [" + families + "]}, addons: {konnectivity: {enabled: true}}");
 
@@ -135,17 +149,25 @@ class InputsFieldsTest {
     void ipFamilies_primaryChanged_isBlocked() {
         apply("", "");
 
-        assertThat(hcp.plan(spec("", "networkProfile: {ipFamilies: [IPv6, IPv4]}")).obstacles().toString()).contains("put IPv4 first");
+        assertThat(hcp.plan(spec("", "networkProfile: {ipFamilies: [IPv6, IPv4]}"))
+                        .obstacles()
+                        .toString())
+                .contains("put IPv4 first");
         apply("", "networkProfile: {ipFamilies: [IPv4, IPv6]}");
     }
 
     @Test
     @DisplayName("4d: an API server behind a proxy")
     void httpsProxy_set_isNotUsedForTheDatastoreOrServices() {
-        apply("", "controlPlane: {apiServer: {env: {HTTPS_PROXY: 'http://proxy.example:3128', no_proxy: 192.0.2.0/24}}}");
+        apply(
+                "",
+                "controlPlane: {apiServer: {env: {HTTPS_PROXY: 'http://proxy.example:3128', no_proxy: 192.0.2.0/24}}}");
 
         assertThat(container("kube-apiserver"))
-                .contains("http://proxy.example:3128", "192.0.2.0/24,acme-etcd-0.acme-etcd:2379,", ".svc,10.96.0.0/12,10.244.0.0/16");
+                .contains(
+                        "http://proxy.example:3128",
+                        "192.0.2.0/24,acme-etcd-0.acme-etcd:2379,",
+                        ".svc,10.96.0.0/12,10.244.0.0/16");
     }
 
     @Test
@@ -158,16 +180,24 @@ class InputsFieldsTest {
         assertThat(container("kube-apiserver"))
                 .contains("--authorization-config=", "/etc/hcp/authorization/opa")
                 .doesNotContain("--authorization-mode");
-        assertThat(container("kube-controller-manager") + container("kube-scheduler")).doesNotContain("hcp-authorization");
-        assertThat(new DeploymentView(live("Deployment acme")).template().secrets()).contains("policy");
+        assertThat(container("kube-controller-manager") + container("kube-scheduler"))
+                .doesNotContain("hcp-authorization");
+        assertThat(new DeploymentView(live("Deployment acme")).template().secrets())
+                .contains("policy");
     }
 
     @ParameterizedTest
-    @CsvSource({"Opaque, kubeconfig, policy", "hcp.io/containers, kubeconfig, policy", "hcp.io/authorization, config, policy", "Opaque, a, missing"})
+    @CsvSource({
+        "Opaque, kubeconfig, policy",
+        "hcp.io/containers, kubeconfig, policy",
+        "hcp.io/authorization, config, policy",
+        "Opaque, a, missing"
+    })
     void webhook_unsuitableSecret_isRefused(String type, String key, String name) {
         secret(type, key);
 
-        assertThatThrownBy(() -> hcp.plan(spec("authorization: {webhooks: [{name: opa, secretName: " + name + "}]}", "")))
+        assertThatThrownBy(
+                        () -> hcp.plan(spec("authorization: {webhooks: [{name: opa, secretName: " + name + "}]}", "")))
                 .hasMessageContainingAll("SecretNotForWebhook", "type hcp.io/authorization with the key kubeconfig");
     }
 
@@ -201,7 +231,9 @@ class InputsFieldsTest {
             addons: {kubeProxy: {enabled: true, tolerations: [{value: a}]}} | TolerationInvalid
             """)
     void field_invalid_isRefused(String fields, String message) {
-        assertThatThrownBy(() -> hcp.plan(spec("", fields))).isInstanceOf(InvalidSpecException.class).hasMessageContaining(message);
+        assertThatThrownBy(() -> hcp.plan(spec("", fields)))
+                .isInstanceOf(InvalidSpecException.class)
+                .hasMessageContaining(message);
     }
 
     @Test

@@ -29,9 +29,14 @@ public final class AuthorizationRules {
         Set<String> names = new HashSet<>(Set.of("node", "rbac"));
         Items.each(PATH, webhooks, (path, webhook) -> {
             if (!Names.isSubdomain(webhook.name())) {
-                problems.add("NameInvalid", path + ".name", webhook.name(), "use lower-case letters, digits, hyphens and dots");
+                problems.add(
+                        "NameInvalid",
+                        path + ".name",
+                        webhook.name(),
+                        "use lower-case letters, digits, hyphens and dots");
             } else if (!names.add(webhook.name())) {
-                problems.add("Duplicate", path + ".name", webhook.name(), "use each name once, and neither node nor rbac");
+                problems.add(
+                        "Duplicate", path + ".name", webhook.name(), "use each name once, and neither node nor rbac");
             }
             kubeconfig(path, webhook, problems);
             durations(path, webhook, problems);
@@ -50,7 +55,10 @@ public final class AuthorizationRules {
         webhook.secretName()
                 .filter(name -> !Names.isSubdomain(name))
                 .ifPresent(name -> problems.add(
-                        "SecretNameInvalid", path + ".secretName", name, "use the name of a Secret in the tenant's namespace"));
+                        "SecretNameInvalid",
+                        path + ".secretName",
+                        name,
+                        "use the name of a Secret in the tenant's namespace"));
         webhook.kubeconfigFile()
                 .filter(file -> !file.matches(FileRules.ABSOLUTE))
                 .ifPresent(file -> problems.add(
@@ -76,7 +84,8 @@ public final class AuthorizationRules {
         Set<String> seen = new HashSet<>();
         Items.each(path, expressions, (place, expression) -> {
             if (expression.isBlank()) {
-                problems.add("Required", place, "", "write a CEL expression, for example has(request.resourceAttributes)");
+                problems.add(
+                        "Required", place, "", "write a CEL expression, for example has(request.resourceAttributes)");
             } else if (!seen.add(expression)) {
                 problems.add("Duplicate", place, expression, "use each expression once");
             }

@@ -40,7 +40,8 @@ final class FlagDependencies {
     }
 
     private static void auditWebhook(TenantControlPlane tenant, ExtraArgs flags, Problems problems) {
-        if (flags.nonEmpty(AUDIT_WEBHOOK).isPresent() && tenant.kubernetes().auditPolicy().isEmpty()) {
+        if (flags.nonEmpty(AUDIT_WEBHOOK).isPresent()
+                && tenant.kubernetes().auditPolicy().isEmpty()) {
             flags.refuse(
                     "AuditPolicyMissing",
                     AUDIT_WEBHOOK,
@@ -96,7 +97,8 @@ final class FlagDependencies {
                 .ifPresent(range -> flags.refuse(
                         CODE,
                         flag,
-                        "use a port from %d to %d, or change service-node-port-range".formatted(range.first(), range.last()),
+                        "use a port from %d to %d, or change service-node-port-range"
+                                .formatted(range.first(), range.last()),
                         problems));
     }
 
@@ -109,7 +111,10 @@ final class FlagDependencies {
                 || deadline.compareTo(duration(flags, retry, "2s")) <= 0) {
             flags.refuse(
                     CODE,
-                    Stream.of(lease, renew).filter(flag -> flags.get(flag).isPresent()).findFirst().orElse(retry),
+                    Stream.of(lease, renew)
+                            .filter(flag -> flags.get(flag).isPresent())
+                            .findFirst()
+                            .orElse(retry),
                     "keep the lease duration (default 15s) above the renew deadline (10s), and that above the retry period (2s)",
                     problems);
         }
@@ -121,14 +126,22 @@ final class FlagDependencies {
         boolean beta = gates.getOrDefault("LoggingBetaOptions", gates.getOrDefault("AllBeta", true));
         for (String flag : ALPHA_LOGGING) {
             if (!alpha && flags.get(flag).isPresent() && !flags.isFalse(flag)) {
-                flags.refuse(CODE, flag, "enable LoggingAlphaOptions in spec.kubernetes.featureGates, or leave it out", problems);
+                flags.refuse(
+                        CODE,
+                        flag,
+                        "enable LoggingAlphaOptions in spec.kubernetes.featureGates, or leave it out",
+                        problems);
             }
         }
         if (flags.get("logging-format").filter("json"::equals).isEmpty()) {
             return;
         }
         if (!beta) {
-            flags.refuse(CODE, "logging-format", "enable LoggingBetaOptions in spec.kubernetes.featureGates, or leave it out", problems);
+            flags.refuse(
+                    CODE,
+                    "logging-format",
+                    "enable LoggingBetaOptions in spec.kubernetes.featureGates, or leave it out",
+                    problems);
         }
         if (flags.nonEmpty("vmodule").isPresent()) {
             flags.refuse(CODE, "vmodule", "leave it out, or set logging-format to text", problems);
@@ -156,7 +169,11 @@ final class FlagDependencies {
                     problems);
         }
         if (lacks(flags, "tls-curve-preferences", "2[3459]")) {
-            flags.refuse(CODE, "tls-curve-preferences", "add 23 (P-256) or 29 (X25519): hcp connects with one of them", problems);
+            flags.refuse(
+                    CODE,
+                    "tls-curve-preferences",
+                    "add 23 (P-256) or 29 (X25519): hcp connects with one of them",
+                    problems);
         }
     }
 

@@ -28,14 +28,25 @@ final class FlagLimits {
             oneOf("authentication-token-webhook-version", "v1", "v1beta1"),
             oneOf("logging-format", "text", "json"),
             optional("cidr-allocator-type", "RangeAllocator"),
-            optional("storage-media-type", "application/vnd.kubernetes.protobuf", "application/json", "application/yaml"),
-            optional("kube-api-content-type", "application/vnd.kubernetes.protobuf", "application/json", "application/cbor"),
+            optional(
+                    "storage-media-type",
+                    "application/vnd.kubernetes.protobuf",
+                    "application/json",
+                    "application/yaml"),
+            optional(
+                    "kube-api-content-type",
+                    "application/vnd.kubernetes.protobuf",
+                    "application/json",
+                    "application/cbor"),
             optional("tls-min-version", "VersionTLS10", "VersionTLS11", "VersionTLS12", "VersionTLS13"),
             new Limit(
                     "cloud-provider",
                     Set.of("", "external")::contains,
                     "write external, and run the provider's cloud-controller-manager: Kubernetes has no built-in providers"),
-            items("tls-cipher-suites", CIPHER, "use names from Go's crypto/tls, such as TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
+            items(
+                    "tls-cipher-suites",
+                    CIPHER,
+                    "use names from Go's crypto/tls, such as TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256"),
             items("tls-curve-preferences", "23|24|25|29|458[789]", "use the numbers of TLS groups, such as 23,29"),
             items(
                     "kubelet-preferred-address-types",
@@ -61,7 +72,11 @@ final class FlagLimits {
                     "write a range of ports, for example 30000-32767"),
             number("goaway-chance", 0, 0.02, "use a number from 0 to 0.02"),
             number("(?:mirroring-)?concurrent-service-endpoint-syncs", 1, 50, "use a number from 1 to 50"),
-            number("max-endpoints-per-slice|mirroring-max-endpoints-per-subset", 1, 1000, "use a number from 1 to 1000"),
+            number(
+                    "max-endpoints-per-slice|mirroring-max-endpoints-per-subset",
+                    1,
+                    1000,
+                    "use a number from 1 to 1000"),
             number("kubelet-port", 1, 65_535, "use a port from 1 to 65535"),
             number("kubelet-read-only-port|kubernetes-service-node-port", 0, 65_535, "use 0, or a port up to 65535"),
             number(
@@ -78,18 +93,22 @@ final class FlagLimits {
                     "use a number of at least 0"),
             new Limit(
                     "service-account-max-token-expiration",
-                    value -> isDuration(value, time -> time.isZero()
-                            || (time.toHours() >= 1 && time.toSeconds() <= 1L << Integer.SIZE)),
+                    value -> isDuration(
+                            value,
+                            time -> time.isZero() || (time.toHours() >= 1 && time.toSeconds() <= 1L << Integer.SIZE)),
                     "use a duration from 1h to 1193046h"),
             // The catalog has no type for a flag that the help text leaves out.
-            new Limit("audit-webhook-batch-initial-backoff|node-sync-period", Codecs::isDuration, "write a duration, for example 10s"),
-            new Limit("allow-untagged-cloud", value -> FlagValues.remedy("bool", value).isEmpty(), "write true or false"),
+            new Limit(
+                    "audit-webhook-batch-initial-backoff|node-sync-period",
+                    Codecs::isDuration,
+                    "write a duration, for example 10s"),
+            new Limit(
+                    "allow-untagged-cloud",
+                    value -> FlagValues.remedy("bool", value).isEmpty(),
+                    "write true or false"),
             atLeast("cluster-signing-duration", "10m", ": kubelets must renew their certificates before they expire"),
             atLeast("attach-detach-reconcile-sync-period", "1s", ""),
-            atLeast(
-                    "log-flush-frequency|node-monitor-grace-period|horizontal-pod-autoscaler-sync-period",
-                    "1ms",
-                    ""),
+            atLeast("log-flush-frequency|node-monitor-grace-period|horizontal-pod-autoscaler-sync-period", "1ms", ""),
             atLeast(".*-(?:period|timeout|duration|interval|ttl|backoff|wait|deadline)", "0s", ""));
 
     private record Limit(Pattern flags, Predicate<String> accepts, String remedy) {
@@ -110,7 +129,9 @@ final class FlagLimits {
     }
 
     private static Optional<Limit> limit(String flag) {
-        return LIMITS.stream().filter(limit -> limit.flags().matcher(flag).matches()).findFirst();
+        return LIMITS.stream()
+                .filter(limit -> limit.flags().matcher(flag).matches())
+                .findFirst();
     }
 
     private static Limit oneOf(String flags, String... values) {
@@ -125,13 +146,18 @@ final class FlagLimits {
 
     private static Limit items(String flags, String item, String remedy) {
         Predicate<String> valid = Pattern.compile(item).asMatchPredicate();
-        return new Limit(flags, value -> value.isEmpty() || Stream.of(value.split(",", -1)).allMatch(valid), remedy);
+        return new Limit(
+                flags,
+                value -> value.isEmpty() || Stream.of(value.split(",", -1)).allMatch(valid),
+                remedy);
     }
 
     private static Limit number(String flags, double least, double most, String remedy) {
         return new Limit(
                 flags,
-                value -> FlagValues.number(value).filter(number -> number >= least && number <= most).isPresent(),
+                value -> FlagValues.number(value)
+                        .filter(number -> number >= least && number <= most)
+                        .isPresent(),
                 remedy);
     }
 

@@ -18,7 +18,12 @@ import java.util.regex.Pattern;
 
 /** Validates the {@code extraArgs} of all components. */
 public final class FlagRules {
-    public static final List<Rule> ALL = List.of(FlagRules::extraArgs, FlagRules::sidecars, FlagDependencies::check, ControllerRules::check, RuntimeConfigRules::check);
+    public static final List<Rule> ALL = List.of(
+            FlagRules::extraArgs,
+            FlagRules::sidecars,
+            FlagDependencies::check,
+            ControllerRules::check,
+            RuntimeConfigRules::check);
 
     /**
      * Matches valid flag names. Underscores are forbidden, because components treat them as hyphens. A user could

@@ -94,7 +94,10 @@ final class ManagedFlags {
         put(flags, field("spec.kubernetes.serviceAccountIssuer"), "service-account-issuer", "service-account-jwks-uri");
         put(flags, ISOLATION, "service-account-lookup");
         put(flags, ISOLATION, "service-account-key-file", "service-account-signing-*");
-        put(flags, "leave it out: Node and RBAC are always on. For a webhook, " + field(AuthorizationSchema.WEBHOOKS), "authorization-*");
+        put(
+                flags,
+                "leave it out: Node and RBAC are always on. For a webhook, " + field(AuthorizationSchema.WEBHOOKS),
+                "authorization-*");
         put(
                 flags,
                 "leave it out: static tokens cannot be revoked; request a kubeconfig, or use the field "

@@ -59,8 +59,9 @@ final class RuntimeConfigRules {
         List<String> known = ApiVersions.known(version.minor());
         return parts.matches() && known.contains(parts.group(1))
                 ? Optional.empty()
-                : Optional.of(Codecs.didYouMean(key, known) + "use GROUP/VERSION or GROUP/VERSION/resource of Kubernetes "
-                        + version.minorVersion() + ", or leave this item out");
+                : Optional.of(
+                        Codecs.didYouMean(key, known) + "use GROUP/VERSION or GROUP/VERSION/resource of Kubernetes "
+                                + version.minorVersion() + ", or leave this item out");
     }
 
     private static Optional<String> required(String key, Map<String, String> settings) {
@@ -74,7 +75,8 @@ final class RuntimeConfigRules {
         }
         boolean stable = key.equals("api/ga") || qualified(key).matches("[^/]*/v\\d+(?:/.*)?");
         return stable && !OPTIONAL.matcher(key).matches()
-                ? Optional.of("leave this item out: the control plane or the nodes need this API. RBAC can restrict its use")
+                ? Optional.of(
+                        "leave this item out: the control plane or the nodes need this API. RBAC can restrict its use")
                 : Optional.empty();
     }
 

@@ -7,11 +7,11 @@ import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.catalog.Flag;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.spec.rules.FileRules;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+
 /** Fails if the release catalog gains a flag or a minor version that the rules were not reviewed for. */
 class InputsFlagReviewTest {
     /** The types whose values {@link FlagValues} checks completely. All others take text. */
@@ -36,17 +36,21 @@ class InputsFlagReviewTest {
     private static Stream<Flag> settableFlags() {
         ReleaseCatalog catalog = ReleaseCatalog.bundled();
         return catalog.minors().stream()
-                .map(minor -> catalog.find(KubernetesVersion.parse(minor + ".0")).orElseThrow())
-                .flatMap(release -> Stream.of(Component.KUBE_APISERVER, Component.KUBE_CONTROLLER_MANAGER, Component.KUBE_SCHEDULER)
+                .map(minor ->
+                        catalog.find(KubernetesVersion.parse(minor + ".0")).orElseThrow())
+                .flatMap(release -> Stream.of(
+                                Component.KUBE_APISERVER, Component.KUBE_CONTROLLER_MANAGER, Component.KUBE_SCHEDULER)
                         .flatMap(component -> release.flags(component).values().stream()
-                                .filter(flag -> ManagedFlags.remedy(component, flag.name()).isEmpty())));
+                                .filter(flag -> ManagedFlags.remedy(component, flag.name())
+                                        .isEmpty())));
     }
 
     private static Stream<String> unreviewedTextFlags() {
         return settableFlags()
                 .filter(flag -> !PLAIN_TYPE.matcher(flag.type()).matches())
                 .map(Flag::name)
-                .filter(name -> !HARMLESS.containsKey(name) && !WITH_OWN_RULE.matcher(name).matches())
+                .filter(name -> !HARMLESS.containsKey(name)
+                        && !WITH_OWN_RULE.matcher(name).matches())
                 .filter(name -> !FileRules.READ.contains(name) && !name.equals(FileRules.SOCKET))
                 .distinct();
     }

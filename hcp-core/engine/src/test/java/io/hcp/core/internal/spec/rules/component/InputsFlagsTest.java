@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
 /** Values of {@code extraArgs} that would break joining, DNS, auditing or the start of a component. */
 class InputsFlagsTest {
     private static final String VOLUMES = """
@@ -101,8 +102,13 @@ class InputsFlagsTest {
     void check_auditWebhookWithoutPolicy_namesTheField() {
         TenantControlPlane tenant = tenant("apiServer", "audit-webhook-config-file: /etc/files/webhook.conf");
 
-        assertThat(problems(tenant)).singleElement().extracting(Problem::remedy).asString().contains("kubernetes.auditPolicy");
-        assertThat(problems(tenant.withKubernetes(k -> k.auditPolicy(p -> p.addRule(r -> r.level(AuditLevel.METADATA))))))
+        assertThat(problems(tenant))
+                .singleElement()
+                .extracting(Problem::remedy)
+                .asString()
+                .contains("kubernetes.auditPolicy");
+        assertThat(problems(tenant.withKubernetes(
+                        k -> k.auditPolicy(p -> p.addRule(r -> r.level(AuditLevel.METADATA))))))
                 .isEmpty();
     }
 
@@ -115,7 +121,12 @@ class InputsFlagsTest {
             4d | apiServer         | authorization-mode: "Node,RBAC,Webhook"     | kubernetes.authorization.webhooks
             """)
     void check_refusedFlag_saysWhatToWrite(String input, String component, String flags, String remedy) {
-        assertThat(problems(tenant(component, flags))).as(input).singleElement().extracting(Problem::remedy).asString().contains(remedy);
+        assertThat(problems(tenant(component, flags)))
+                .as(input)
+                .singleElement()
+                .extracting(Problem::remedy)
+                .asString()
+                .contains(remedy);
     }
 
     @Test
@@ -125,7 +136,8 @@ class InputsFlagsTest {
 
         assertThat(SpecValidator.problems(tenant, LocalRules.ALL)).isEmpty();
         assertThat(problems(tenant("apiServer", "tracing-config-file: /etc/tracing.yaml")
-                        .withControlPlane(c -> c.registrySettings(r -> r.putImage("kube-apiserver", i -> i.tagSuffix("-own"))))))
+                        .withControlPlane(
+                                c -> c.registrySettings(r -> r.putImage("kube-apiserver", i -> i.tagSuffix("-own"))))))
                 .isEmpty();
     }
 
@@ -134,7 +146,9 @@ class InputsFlagsTest {
         TenantControlPlane tenant = tenant("controllerManager", "controllers: '*,-route'");
 
         assertThat(problems(tenant)).isEmpty();
-        assertThat(problems(tenant.withKubernetesVersion("1.37.2"))).extracting(Problem::code).containsExactly("ControllerUnknown");
+        assertThat(problems(tenant.withKubernetesVersion("1.37.2")))
+                .extracting(Problem::code)
+                .containsExactly("ControllerUnknown");
     }
 
     @ParameterizedTest(name = "1a: {1}")
@@ -156,6 +170,7 @@ class InputsFlagsTest {
     @ValueSource(strings = {"bootstrapsigner,*,-nodeipam", "bootstrapsigner,*,-csrapproving"})
     void joinCheck_earlierRevisionWithTheSigner_accepts(String controllers) {
         assertThatNoException()
-                .isThrownBy(() -> JoinCheck.require(tenant("controllerManager", "controllers: '" + controllers + "'"), 2));
+                .isThrownBy(
+                        () -> JoinCheck.require(tenant("controllerManager", "controllers: '" + controllers + "'"), 2));
     }
 }
