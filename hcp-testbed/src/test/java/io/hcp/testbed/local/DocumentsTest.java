@@ -37,6 +37,7 @@ class DocumentsTest {
             import io.hcp.api.plan.*;
             import io.hcp.api.progress.*;
             import io.hcp.api.spi.*;
+            import io.hcp.api.client.*;
             import io.hcp.api.usage.*;
             import io.hcp.core.*;
             import io.hcp.datastore.etcd.GrpcEtcdConnector;
@@ -59,6 +60,7 @@ class DocumentsTest {
             abstract class Examples {
                 static HostedControlPlanes hcp;
                 static KubernetesClient client;
+                static OperatorClient operator;
                 static TenantControlPlane acme;
                 static DataStore dataStore;
                 static SnapshotDirectory snapshots;

@@ -45,6 +45,11 @@ public interface EngineTenant extends TenantBackend {
         return plan(new ChangeRequest.Apply(desired.apply(description())));
     }
 
+    /** Returns whether a deletion was requested that a background reconcile may be executing. Takes no lease. */
+    default boolean isDeleting() {
+        return false;
+    }
+
     /** Returns the Kubernetes version of the API server that was started last, if the backend records it. */
     default Optional<KubernetesVersion> servedVersion() {
         return Optional.empty();

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.engine;
 
+import io.hcp.api.plan.PlanKind;
 import java.util.function.UnaryOperator;
 import java.util.concurrent.TimeoutException;
 import io.hcp.core.internal.time.Time;
@@ -65,8 +66,10 @@ public final class Updates {
 
     /** Starts an update as soon as the tenant is free, and returns once the changed spec is stored. */
     public ControlPlane update(String name, UnaryOperator<TenantControlPlane> change) {
+        SpecValidator.checkName(name);
         long deadline = time.nanoTime() + WAIT.toNanos();
         while (true) {
+            requireNoDeletion(name, deadline);
             try {
                 return attempt(request(name, change));
             } catch (HcpException e) {
@@ -80,6 +83,20 @@ public final class Updates {
                             running -> join(running.completion(), time.left(deadline)),
                             // The random part keeps one process from always winning the lease.
                             () -> time.pause(PAUSE.plusMillis(backend.random().nextLong(PAUSE.toMillis()))));
+        }
+    }
+
+    /**
+     * Waits for a deletion in this process, and throws if another process deletes the tenant. Competing for the lease
+     * would interrupt the deletion, so a caller that keeps updating could delay it for ever.
+     */
+    private void requireNoDeletion(String name, long deadline) {
+        engine.runningExecution(name)
+                .filter(running -> running.plan().kind() == PlanKind.DELETE)
+                .ifPresent(deletion -> join(deletion.completion(), time.left(deadline)));
+        if (backend.tenant(name).isDeleting()) {
+            throw new HcpException(
+                    ErrorKind.DELETING, "tenant \"" + name + "\" is being deleted", "create it again once it is gone");
         }
     }
 

@@ -105,6 +105,11 @@ final class ClusterTenant implements EngineTenant {
     }
 
     @Override
+    public boolean isDeleting() {
+        return base.resource.read().filter(tenant -> tenant.object().isDeleting()).isPresent();
+    }
+
+    @Override
     public PreparedPlan planChange(Function<Optional<TenantControlPlane>, TenantControlPlane> desired) {
         return prepare(features.planning.toApply(desired));
     }

@@ -44,7 +44,7 @@ public record SpecSteps(
         ClusterDataStores stores) {
 
     private static final Pattern NEWER_FIELDS =
-            Pattern.compile("\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy)\\b");
+            Pattern.compile("\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy|authorization|ipFamilies|allocateNodeCidrs|(coreDNS|kubeProxy|metricsServer)\\.tolerations|addons\\.imagePullSecrets)\\b");
 
     void plan(ClusterPlanBuilder plan) {
         plan.add(record(), reasonToRecord(plan));
