@@ -184,8 +184,12 @@ class ManifestsTest {
 
     @Test
     void read_severalDocumentsOrBombs_areRefused() {
-        assertCodes("a: 1\n---\nb: 2\n", "YamlInvalid");
-        assertCodes("a: &a [x]\n" + "b: [" + "*a,".repeat(60) + "]\n", "YamlInvalid");
+        assertCodes("a: 1\n---\nb: 2\n", "SeveralResources");
+        StringBuilder bomb = new StringBuilder("a0: &a0 [x]\n");
+        for (int level = 1; level < 10; level++) {
+            bomb.append("a%d: &a%d [%s]\n".formatted(level, level, ("*a" + (level - 1) + ",").repeat(10)));
+        }
+        assertCodes(bomb.toString(), "YamlInvalid");
         assertCodes("&a {? *a : 1}", "YamlInvalid");
         assertCodes("x: !!java/object a\n", "YamlInvalid");
         assertCodes("[".repeat(20_000), "YamlInvalid");
