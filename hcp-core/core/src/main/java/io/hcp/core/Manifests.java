@@ -1,12 +1,13 @@
 package io.hcp.core;
 
+import io.hcp.core.internal.spec.form.ManifestReader;
+import java.util.function.Function;
+import java.util.List;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.spec.codec.ObjectCodec;
 import io.hcp.core.internal.spec.form.DataStoreSchema;
 import io.hcp.core.internal.spec.form.Documents;
-import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.core.internal.spec.kamaji.KamajiConverter;
 
 /**
@@ -29,18 +30,37 @@ public final class Manifests {
      * <p>Durations use Go syntax ({@code 8760h}, {@code 100ms}), and quantities use Kubernetes syntax ({@code 8Gi}).
      * The status and all metadata except the name are ignored, so the same file works with {@code kubectl}.
      *
-     * @param yamlOrJson a single document
+     * <p>The text is read as {@code kubectl} reads it, with anchors, merge keys and the scalars of YAML 1.1 such as
+     * {@code yes} and {@code 0644}. Duplicate keys and custom tags are rejected.
+     *
+     * @param yamlOrJson documents or {@code List}s with exactly one TenantControlPlane; objects of other kinds, such as
+     *     a Namespace, are skipped
      * @throws InvalidSpecException listing every unknown, malformed or missing field with its path, for example
      *     {@code spec.networkProfile.serviceCidrs[1]}; or with the single problem {@code KamajiResource} if the text is
      *     a Kamaji resource, which needs {@link #fromKamaji}
      */
     public static TenantControlPlane read(String yamlOrJson) {
-        return read(TenantSchema.TENANT, yamlOrJson);
+        return read(ManifestReader.TENANTS::read, yamlOrJson);
     }
 
-    private static <T> T read(ObjectCodec<T, ?> codec, String text) {
+    /**
+     * Parses all tenant specs of a text, in order. Objects of other kinds are skipped.
+     *
+     * <pre>{@code
+     * Manifests.readAll(Files.readString(Path.of("tenants.yaml"))).forEach(hcp::apply);
+     * }</pre>
+     *
+     * @param yamlOrJson any number of documents and {@code List}s, handwritten or printed by {@code kubectl get}
+     * @throws InvalidSpecException as {@link #read} does, with the problems of all tenants; each path starts with the
+     *     object, for example {@code [TenantControlPlane acme].spec.kubernetes.version}
+     */
+    public static List<TenantControlPlane> readAll(String yamlOrJson) {
+        return read(ManifestReader.TENANTS::readAll, yamlOrJson);
+    }
+
+    private static <T> T read(Function<String, T> reader, String text) {
         try {
-            return Documents.read(codec, text);
+            return reader.apply(text);
         } catch (InvalidSpecException e) {
             throw KamajiConverter.recognize(text).map(InvalidSpecException::new).orElse(e);
         }
@@ -78,11 +98,20 @@ public final class Manifests {
     /**
      * Parses the spec of a shared datastore. Like {@link #read}, it checks only the schema.
      *
-     * @param yamlOrJson a single document
+     * @param yamlOrJson documents or {@code List}s with exactly one DataStore; objects of other kinds are skipped
      * @throws InvalidSpecException as {@link #read} does
      */
     public static DataStore readDataStore(String yamlOrJson) {
-        return read(DataStoreSchema.DATA_STORE, yamlOrJson);
+        return read(ManifestReader.DATA_STORES::read, yamlOrJson);
+    }
+
+    /**
+     * Parses all datastore specs of a text, in order. Objects of other kinds are skipped.
+     *
+     * @throws InvalidSpecException as {@link #readAll} does
+     */
+    public static List<DataStore> readAllDataStores(String yamlOrJson) {
+        return read(ManifestReader.DATA_STORES::readAll, yamlOrJson);
     }
 
     /** Writes a datastore spec as YAML that {@link #readDataStore} parses to an equal spec. */

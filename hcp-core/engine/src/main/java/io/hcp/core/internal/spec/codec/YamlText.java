@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.codec;
 
+import java.util.function.Supplier;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.core.internal.yaml.PortableYaml;
@@ -9,11 +10,8 @@ import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.Load;
@@ -33,7 +31,10 @@ import org.snakeyaml.engine.v2.resolver.ScalarResolver;
 import org.snakeyaml.engine.v2.schema.JsonSchema;
 import org.snakeyaml.engine.v2.schema.Schema;
 
-/** Converts between YAML 1.2, which includes JSON, and trees of maps, lists, strings, numbers and booleans. */
+/**
+ * Converts between YAML 1.2, which includes JSON, and trees of maps, lists, strings, numbers and booleans. This is the
+ * format of stored data. {@link ManifestObject} reads the files of users.
+ */
 public final class YamlText {
     private static final LoadSettings READING =
             LoadSettings.builder().setSchema(new ReadingSchema()).build();
@@ -41,13 +42,7 @@ public final class YamlText {
      * The maximum number of characters in a document, which is far more than a spec needs. There is a limit because
      * parse time grows faster than linearly with the length.
      */
-    private static final int MAX_LENGTH = 1 << 20;
-
-    /**
-     * The maximum number of characters in a file with several documents. It is enough for a thousand objects with their
-     * status.
-     */
-    private static final int MAX_STREAM_LENGTH = 16 << 20;
+    static final int MAX_LENGTH = 1 << 20;
 
     private YamlText() {}
 
@@ -63,43 +58,39 @@ public final class YamlText {
      *     {@code DuplicateKey} for every duplicate map key
      */
     public static @Nullable Object read(String text) {
-        return load(text, MAX_LENGTH, READING, load -> Optional.ofNullable(load.loadFromString(text)))
-                .orElse(null);
+        return parse(text, MAX_LENGTH, () -> load(text)).orElse(null);
     }
 
-    /**
-     * Parses all documents of a YAML or JSON file that was written for {@code kubectl}, and skips empty documents.
-     *
-     * @throws InvalidSpecException with code {@code YamlInvalid} or {@code DuplicateKey}
-     */
+    /** Returns the trees of all objects in a file that was written for {@code kubectl}. */
     public static List<Object> readAll(String text) {
-        LoadSettings settings = LoadSettings.builder()
-                .setSchema(new KubectlSchema())
-                .setCodePointLimit(MAX_STREAM_LENGTH)
-                .build();
-        return load(
-                text,
-                MAX_STREAM_LENGTH,
-                settings,
-                load -> StreamSupport.stream(load.loadAllFromString(text).spliterator(), false)
-                        .filter(Objects::nonNull)
-                        .toList());
+        return ManifestObject.parseAll(text).stream()
+                .<Object>map(ManifestObject::tree)
+                .toList();
     }
 
-    private static <T> T load(String text, int maxLength, LoadSettings settings, Function<Load, T> reader) {
+    private static Optional<Object> load(String text) {
+        try {
+            return Optional.ofNullable(new Load(READING).loadFromString(text));
+        } catch (DuplicateKeyException e) {
+            Problems problems = new Problems();
+            Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+            for (Node document : new Compose(READING).composeAllFromString(text)) {
+                duplicates(document, "", seen, problems);
+                problems.throwIfAny();
+            }
+            throw e;
+        }
+    }
+
+    /** Runs a parser, and converts each of its failures to an {@link InvalidSpecException}. */
+    static <T> T parse(String text, int maxLength, Supplier<T> parser) {
         if (text.length() > maxLength) {
             throw unreadable("shorten the document to at most " + maxLength + " characters");
         }
         try {
-            return reader.apply(new Load(settings));
-        } catch (DuplicateKeyException e) {
-            Problems problems = new Problems();
-            Set<Node> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-            for (Node document : new Compose(settings).composeAllFromString(text)) {
-                duplicates(document, "", seen, problems);
-                problems.throwIfAny();
-            }
-            throw invalid(e);
+            return parser.get();
+        } catch (InvalidSpecException e) {
+            throw e;
         } catch (YamlEngineException e) {
             throw invalid(e);
         } catch (StackOverflowError e) {
@@ -112,7 +103,7 @@ public final class YamlText {
         }
     }
 
-    private static InvalidSpecException unreadable(String remedy) {
+    static InvalidSpecException unreadable(String remedy) {
         return new InvalidSpecException(Problem.of("YamlInvalid", "", "the text", remedy));
     }
 
@@ -121,15 +112,15 @@ public final class YamlText {
      * may contain secrets.
      */
     private static InvalidSpecException invalid(YamlEngineException e) {
+        return e instanceof MarkedYamlEngineException marked
+                ? invalid(marked.getProblemMark().or(marked::getContextMark), reason(marked.getProblem()))
+                : invalid(Optional.empty(), "it cannot be parsed");
+    }
+
+    static InvalidSpecException invalid(Optional<Mark> mark, String reason) {
         Problems problems = new Problems();
-        String place = "the text";
-        String reason = "it cannot be parsed";
-        if (e instanceof MarkedYamlEngineException marked) {
-            Optional<Mark> mark = marked.getProblemMark().or(marked::getContextMark);
-            place = mark.map(at -> "line " + (at.getLine() + 1) + ", column " + (at.getColumn() + 1))
-                    .orElse(place);
-            reason = reason(marked.getProblem());
-        }
+        String place = mark.map(at -> "line " + (at.getLine() + 1) + ", column " + (at.getColumn() + 1))
+                .orElse("the text");
         problems.add("YamlInvalid", "", place, "correct the YAML: " + reason);
         return new InvalidSpecException(problems.list());
     }

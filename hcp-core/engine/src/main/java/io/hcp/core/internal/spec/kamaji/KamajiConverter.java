@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.kamaji;
 
+import io.hcp.core.internal.spec.codec.ManifestObject;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import java.util.ArrayList;
@@ -21,23 +22,23 @@ public final class KamajiConverter {
      * @throws InvalidSpecException if there is no Kamaji resource, or a resource has malformed values
      */
     public static List<ConvertedResource> convert(String text) {
-        List<Map<String, Object>> resources = ResourceStream.read(text);
+        List<ManifestObject> resources = ManifestObject.parseAll(text);
         if (resources.stream().noneMatch(KamajiConverter::isOfKamaji)) {
             throw new InvalidSpecException(Problem.of(
                     "NoKamajiResource",
                     "apiVersion",
                     resources.stream()
                             .findFirst()
-                            .map(first -> text(first, "apiVersion"))
+                            .map(ManifestObject::apiVersion)
                             .orElse(""),
                     "use a file with a TenantControlPlane or a DataStore of " + API_VERSION));
         }
         List<ConvertedResource> converted = new ArrayList<>();
         List<Problem> problems = new ArrayList<>();
-        for (Map<String, Object> resource : resources) {
-            String source = name(resource);
+        for (ManifestObject resource : resources) {
+            String source = resource.title();
             try {
-                converted.add(isOfKamaji(resource) ? convert(source, resource) : foreign(source));
+                converted.add(isOfKamaji(resource) ? convert(source, resource.tree()) : foreign(source));
             } catch (InvalidSpecException e) {
                 problems.addAll((resources.size() > 1 ? e.at("[" + source + "]") : e).problems());
             }
@@ -56,13 +57,13 @@ public final class KamajiConverter {
      */
     public static Optional<Problem> recognize(String text) {
         try {
-            return ResourceStream.read(text).stream()
+            return ManifestObject.parseAll(text).stream()
                     .filter(KamajiConverter::isOfKamaji)
                     .findFirst()
                     .map(resource -> Problem.of(
                             "KamajiResource",
                             "apiVersion",
-                            text(resource, "apiVersion"),
+                            resource.apiVersion(),
                             "this is a Kamaji resource: convert it with Manifests.fromKamaji or"
                                     + " \"examples/run from-kamaji FILE\", see docs/operations/kamaji.md"));
         } catch (InvalidSpecException e) {
@@ -70,19 +71,8 @@ public final class KamajiConverter {
         }
     }
 
-    private static boolean isOfKamaji(Map<String, Object> resource) {
-        return text(resource, "apiVersion").startsWith(GROUP);
-    }
-
-    private static String text(Map<?, ?> fields, String name) {
-        return fields.get(name) instanceof String text ? text : "";
-    }
-
-    private static String name(Map<String, Object> resource) {
-        Map<?, ?> metadata = resource.get("metadata") instanceof Map<?, ?> fields ? fields : Map.of();
-        String namespace = text(metadata, "namespace");
-        return (text(resource, "kind") + " " + (namespace.isEmpty() ? "" : namespace + "/") + text(metadata, "name"))
-                .strip();
+    private static boolean isOfKamaji(ManifestObject resource) {
+        return resource.apiVersion().startsWith(GROUP);
     }
 
     private static ConvertedResource convert(String source, Map<String, Object> resource) {

@@ -27,7 +27,7 @@ final class SourceFields {
         this.problems = problems;
     }
 
-    @SuppressWarnings("unchecked") // ResourceStream has converted all map keys to strings.
+    @SuppressWarnings("unchecked") // ManifestObject has converted all map keys to strings.
     static Map<String, Object> fields(Map<?, ?> map) {
         return (Map<String, Object>) map;
     }

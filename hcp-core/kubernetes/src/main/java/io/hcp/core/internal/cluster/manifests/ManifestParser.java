@@ -1,8 +1,8 @@
 package io.hcp.core.internal.cluster.manifests;
 
+import io.hcp.core.internal.spec.codec.YamlSeparators;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.cluster.form.Models;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -44,14 +44,11 @@ record ManifestParser(String file) {
             .build();
 
     List<Manifest> parse(String text) {
-        String content = text.startsWith("\uFEFF") ? text.substring(1) : text;
-        // JSON may be indented with tabs, which YAML forbids. Replacing them is safe: JSON strings cannot contain raw
-        // tabs.
-        String yaml = Models.read(content.strip()).isEmpty() ? content : content.replace('\t', ' ');
+        LoadSettings settings = LoadSettings.builder().build();
         List<Manifest> manifests = new ArrayList<>();
         try {
-            new Compose(LoadSettings.builder().build())
-                    .composeAllFromString(yaml)
+            new Compose(settings)
+                    .composeAllFromString(YamlSeparators.normalize(text, settings))
                     .forEach(document -> add(document, manifests));
         } catch (MarkedYamlEngineException e) {
             throw invalid("is not valid YAML"
@@ -126,6 +123,6 @@ record ManifestParser(String file) {
         return new HcpException(
                 ErrorKind.BLOCKED,
                 ManifestSet.FIELD + file + " " + problem,
-                "correct or remove the entry: each entry must contain Kubernetes objects as YAML without tabs, or one JSON object");
+                "correct or remove the entry: each entry must contain Kubernetes objects as YAML that is indented with spaces, or as JSON");
     }
 }
