@@ -81,6 +81,12 @@ public record Condition(String type, Status status, String reason, String messag
     public static final String METRICS_SERVER_REACHABLE = "MetricsServerReachable";
 
     /**
+     * False if the tenant's NetworkPolicy does not allow connections to one of its JWT issuers. Derived from the spec,
+     * without contacting the issuer. Present only on the Kubernetes backend, and only while it is false.
+     */
+    public static final String ISSUERS_REACHABLE = "IssuersReachable";
+
+    /**
      * True if the operator can reach the tenant's API servers. The operator needs this connection to check RBAC,
      * add-ons and the storage quota. If the tenant is exposed through a {@code NodePort} Service, the tenant's address
      * must also respond.

@@ -37,13 +37,18 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
      * <li>6: control plane pods use fewer resources when idle.
      * <li>7: etcd pods use fewer resources when idle.
      * <li>8: control plane pods get the files that they read only at their start from an immutable Secret.
-     * <li>9: control plane pods outlast a failover of PostgreSQL and an outage of the KMS.
+     * <li>9: control plane pods outlast a failover of PostgreSQL and an outage of the KMS. Service
+     *     {@code kube-dns} has an address of each IP family, and a load balancer that an annotation gives a reserved
+     *     address has no {@code loadBalancerIP}.
      * </ul>
      */
     public static final int RENDER_REVISION = 9;
 
     /** The first {@link #RENDER_REVISION} whose pods outlast a failover of PostgreSQL and an outage of the KMS. */
     public static final int OUTLASTS_OUTAGES = 9;
+
+    /** The first {@link #RENDER_REVISION} with a dual-stack {@code kube-dns}, and with reserved addresses by name. */
+    public static final int SERVICE_ADDRESSES = 9;
 
     /**
      * The highest {@link #RENDER_REVISION} (version of the rendering rules) that the first release of this library

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.engine;
 
+import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.api.Condition;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
@@ -58,8 +59,7 @@ record ForeignTenant(String name, TenantBackend tenant, Time time, RandomGenerat
 
     private TenantControlPlane resolve(TenantControlPlane submitted, Optional<TenantControlPlane> stored) {
         TenantControlPlane resolved = SpecDefaults.resolve(submitted, stored);
-        SpecValidator.check(
-                resolved,
+        new SubmittedSpec(submitted, resolved, () -> stored).check(
                 List.of(),
                 () -> stored.stream().map(ForeignTenant::accepted).toList());
         stored.ifPresent(before -> SpecValidator.checkChange(before, resolved));

@@ -221,7 +221,7 @@ public final class ClusterDefaults {
         return Stream.of(profile.requests().memory(), otherwise.requests().memory())
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
-                .map(most -> Quantity.parse(((most.bytes() * LIMIT_FACTOR) >> 20) + "Mi"));
+                .map(most -> Quantity.parse(((Math.min(most.bytes(), Long.MAX_VALUE / LIMIT_FACTOR) * LIMIT_FACTOR) >> 20) + "Mi"));
     }
 
     private static <T extends Comparable<T>> T least(T amount, Optional<T> limit) {
@@ -275,7 +275,7 @@ public final class ClusterDefaults {
      * for the database, a copy during defragmentation, and a snapshot received from another member.
      */
     private static Quantity volume(Quantity quota) {
-        long mebibytes = 3 * (quota.bytes() >> 20) + (2 << 10);
+        long mebibytes = Math.min(3 * (quota.bytes() >> 20) + (2 << 10), Long.MAX_VALUE >> 20);
         return Quantity.parse(mebibytes % (1 << 10) == 0 ? (mebibytes >> 10) + "Gi" : mebibytes + "Mi");
     }
 

@@ -167,6 +167,18 @@ public final class SpecValidator {
     }
 
     /**
+     * Checks that the objects in a running tenant can follow a change of the spec. Both specs must have their defaults
+     * resolved.
+     *
+     * @throws InvalidSpecException if they cannot
+     */
+    public static void checkAddonChange(TenantControlPlane applied, TenantControlPlane desired) {
+        Problems problems = new Problems();
+        ChangeRules.dns(applied, desired, problems);
+        problems.throwIfAny();
+    }
+
+    /**
      * Validates a tenant name.
      *
      * @throws InvalidSpecException if the name is invalid
@@ -185,7 +197,7 @@ public final class SpecValidator {
      */
     public static void checkNamed(TenantControlPlane tenant, List<Rule> backend) {
         if (!isName(tenant.name())) {
-            check(tenant, backend);
+            new SubmittedSpec(tenant, SpecDefaults.resolve(tenant, Optional.empty()), Optional::empty).check(backend, List::of);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.worker;
 
+import io.hcp.core.internal.spec.value.UrlAuthority;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Images;
@@ -86,7 +87,7 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
 
     private String variant(Addon addon) {
         return switch (addon) {
-            case COREDNS -> Images.coreDns(tenant, release);
+            case COREDNS -> Images.coreDns(tenant, release) + dnsService().variant();
             case KUBE_PROXY -> Images.kubeProxy(tenant);
             case METRICS_SERVER -> Images.metricsServer(tenant);
             case KONNECTIVITY ->
@@ -161,14 +162,20 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
         values.put("node-address", nodeAddress());
         values.put("node-port", String.valueOf(NodeProxy.PORT));
         values.put("node-family", nodeAddress().contains(":") ? "ipv6" : "ipv4");
-        // Remove the brackets around an IPv6 address, because they belong only in a URL.
-        values.put("server-host", server.getHost().replaceAll("[\\[\\]]", ""));
-        values.put("server-port", String.valueOf(server.getPort()));
+        values.put("server-host", UrlAuthority.of(server).host());
+        values.put("server-port", String.valueOf(UrlAuthority.of(server).port()));
+        if (addon == Addon.COREDNS) {
+            return Template.read(addon.title(), values).stream().map(dnsService()::applyTo).toList();
+        }
         return addon == Addon.KONNECTIVITY
                 ? Template.fill(TunnelAgents.template(revision), values).stream()
                         .map(agent()::applyTo)
                         .toList()
                 : Template.read(addon.title(), values);
+    }
+
+    private DnsService dnsService() {
+        return new DnsService(tenant.networkProfile().dnsServiceIps(), revision);
     }
 
     private AgentSettings agent() {

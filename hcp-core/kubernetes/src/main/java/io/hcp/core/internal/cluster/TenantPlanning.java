@@ -1,7 +1,7 @@
 package io.hcp.core.internal.cluster;
 
-import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.error.Problem;
+import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
@@ -23,8 +23,6 @@ import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
 import io.hcp.core.internal.cluster.upgrade.UpgradeObserver;
 import io.hcp.core.internal.plan.StepTitles;
-import io.hcp.core.internal.spec.SpecValidator;
-import io.hcp.core.internal.spec.rules.ClusterRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -40,13 +38,7 @@ record TenantPlanning(
         DeletionPlanner deletion,
         Adopter adopter) {
     ClusterPlan toApply(TenantControlPlane submitted) {
-        List<Problem> problems = SpecValidator.problems(submitted, ClusterRules.ALL);
-        StoredTenant stored = reader.read();
-        if (!problems.isEmpty() && stored.before(submitted).isEmpty()) {
-            // Report the problems in the spec as the user wrote it, before defaults are added.
-            throw new InvalidSpecException(problems);
-        }
-        return toSpec(PlanKind.APPLY, submitted, stored);
+        return toSpec(PlanKind.APPLY, submitted, reader.read());
     }
 
     private ClusterPlan toSpec(PlanKind kind, TenantControlPlane submitted, StoredTenant read) {
@@ -54,10 +46,22 @@ record TenantPlanning(
         return OpenAdoption.of(stored)
                 .map(open -> adopter.toApply(kind, submitted, open))
                 .orElseGet(() -> {
-                    TenantControlPlane spec = resolver.resolve(submitted, stored);
+                    TenantControlPlane spec = editedSpec(kind, stored)
+                            .map(written -> resolver.resolveEdited(written, submitted, stored))
+                            .orElseGet(() -> resolver.resolve(submitted, stored));
                     return provisioner.plan(kind, spec, stored, requested(kind, spec, stored));
                 });
     }
+    /** Returns the custom resource's spec without the assigned values, if a reconcile has yet to apply that spec. */
+    private Optional<TenantControlPlane> editedSpec(PlanKind kind, StoredTenant stored) {
+        return stored.resource()
+                .map(TenantResource::object)
+                .filter(merged -> kind == PlanKind.RECONCILE && resource.refusal().isEmpty())
+                .filter(merged -> !LastSpec.of(merged).equals(Optional.of(merged.object("spec"))))
+                .flatMap(merged -> resource.seen().filter(written -> written.generation() == merged.generation()))
+                .flatMap(AssignedFields::writtenSpec);
+    }
+
     /**
      * Returns the key rotation and the upgrade that the plan must continue. Only a reconcile continues a rotation; an
      * apply does not.

@@ -55,7 +55,6 @@ import io.hcp.core.internal.machine.step.StepContext;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.snapshot.SnapshotSource;
-import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.LocalRules;
 import io.hcp.core.internal.step.StepPlan;
@@ -130,9 +129,6 @@ final class MachineTenant implements EngineTenant {
                 stored.isPresent() ? Optional.empty() : submitted.tenantId().flatMap(gateways.storage()::retained);
         Optional<TenantRecord> known = stored.or(() -> retained.map(Retained::record));
         boolean isFree = known.isEmpty() || (stored.isPresent() && isOnlyRecorded(stored.get()));
-        if (isFree) {
-            SpecValidator.check(submitted, LocalRules.ALL); // Validate before defaults are resolved.
-        }
         TenantControlPlane resolved =
                 MachineSpecResolver.resolve(submitted, isFree ? Optional.empty() : known, machine.ports());
         TenantControlPlane desired = isFree ? withStoredId(resolved, stored) : resolved;

@@ -1,5 +1,8 @@
 package io.hcp.core.internal.spec.rules;
 
+import io.hcp.api.model.IpAddress;
+import java.util.Collections;
+import java.util.List;
 import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.NetworkProfile;
@@ -54,6 +57,26 @@ public final class ChangeRules {
                     desired.hostname().orElseThrow(),
                     "omit networkProfile.address to use this hostname; or omit both address and hostname to keep the load balancer's hostname "
                             + stored.hostname().orElseThrow());
+        }
+    }
+
+    /**
+     * Rejects a change of the DNS addresses while CoreDNS stays enabled. A Service cannot change its cluster IP, and the
+     * kubelets of joined nodes keep the old addresses. An address of the other IP family can be added.
+     */
+    public static void dns(TenantControlPlane applied, TenantControlPlane desired, Problems problems) {
+        List<IpAddress> before = applied.networkProfile().dnsServiceIps();
+        List<IpAddress> after = desired.networkProfile().dnsServiceIps();
+        boolean keepsService = applied.addons().coreDns()
+                && desired.addons().coreDns()
+                && applied.networkProfile().serviceCidrs().equals(desired.networkProfile().serviceCidrs());
+        if (keepsService && Collections.indexOfSubList(after, before) != 0) {
+            problems.add(
+                    "DnsAddressInUse",
+                    "spec.networkProfile.dnsServiceIPs",
+                    after,
+                    "use " + before + ", which kube-dns and joined nodes have; or disable addons.coreDNS with this change,"
+                            + " enable it again, and set clusterDNS in each node's kubelet");
         }
     }
 

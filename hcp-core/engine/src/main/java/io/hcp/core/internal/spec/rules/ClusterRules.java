@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.rules;
 
+import io.hcp.core.internal.spec.rules.network.TunnelPortRules;
 import io.hcp.api.model.ComponentProfile;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.IpAddress;
@@ -20,6 +21,7 @@ public final class ClusterRules {
             ClusterRules::name,
             ClusterRules::address,
             FamilyRule::check,
+TunnelPortRules::check,
             ClusterRules::ending,
             ClusterRules::audit,
             ClusterRules::probes,

@@ -155,7 +155,7 @@ public record AdoptionSteps(
      */
     ClusterStep switchService() {
         return ClusterStep.of("switch Service", Duration.ofMillis(300), context -> {
-            ClusterObject rendered = renderer.owned().service(context.spec());
+            ClusterObject rendered = renderer.owned().service(context.record());
             kamaji.edit(
                             context.lease(),
                             Kind.SERVICE,

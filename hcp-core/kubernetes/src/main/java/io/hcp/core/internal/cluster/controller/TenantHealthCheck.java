@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.controller;
 
+import io.hcp.core.internal.cluster.status.IssuersCondition;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlaneStatus.ComponentStatus;
 import io.hcp.api.error.HcpException;
@@ -85,6 +86,7 @@ public record TenantHealthCheck(
                         status.condition(Condition.DATASTORE_HAS_SPACE),
                         status.condition(Condition.DATASTORE_MEMBERS_READY),
                         MetricsServerCondition.of(tenant.object()),
+IssuersCondition.of(tenant.object()),
                         OpenAdoption.condition(tenant),
                         status.condition(Condition.MANIFESTS_APPLIED),
                         status.condition(Condition.KEYS_ROTATED),

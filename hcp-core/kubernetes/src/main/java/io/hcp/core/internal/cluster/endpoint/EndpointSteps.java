@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.endpoint;
 
+import io.hcp.core.internal.spec.TenantRecord;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -159,7 +160,7 @@ public record EndpointSteps(
     @CanIgnoreReturnValue
     private ServiceView apply(StepContext context, Target target) {
         try {
-            TenantControlPlane tenant = context.spec();
+            TenantRecord tenant = context.record();
             return new ServiceView(context.apply(
                     target == Target.API_SERVERS
                             ? renderer.owned().service(tenant)

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 final class NodePortRefusal {
     /** For example {@code spec.ports[0].nodePort: Invalid value: 6443: provided port is already allocated}. */
     private static final Pattern REFUSED =
-            Pattern.compile("spec\\.ports\\[(\\d+)]\\.nodePort: Invalid value: (\\d+): ([^\"\\n]*\\w)");
+            Pattern.compile("spec\\.ports\\[\\d+]\\.nodePort: Invalid value: (\\d+): ([^\"\\n]*\\w)");
 
     private NodePortRefusal() {}
 
@@ -30,10 +30,11 @@ final class NodePortRefusal {
         if (!refused.find()) {
             return refusal;
         }
-        String port = refused.group(2);
+        String port = refused.group(1);
         String path = "spec.networkProfile.port";
         String remedy = "use another port";
-        if (api.isEmpty() || !refused.group(1).equals("0")) {
+        Optional<String> ofApi = api.flatMap(network -> network.nodePort().or(network::port)).map(Object::toString);
+        if (api.isEmpty() || !ofApi.equals(Optional.of(port))) {
             path = "spec.addons.konnectivity.port";
         } else if (api.get().nodePort().isPresent()) {
             path = "spec.networkProfile.nodePort";
@@ -42,7 +43,7 @@ final class NodePortRefusal {
                     "without networkProfile.nodePort this is also the node port. If your own load balancer is in front of"
                             + " the nodes, keep port for clients and set nodePort; otherwise use another port, or leave it out";
         }
-        String answer = "the under cluster answered: " + refused.group(3) + "; ";
+        String answer = "the under cluster answered: " + refused.group(2) + "; ";
         HcpException explained = new InvalidSpecException(Problem.of("NodePortRefused", path, port, answer + remedy));
         explained.addSuppressed(refusal);
         return explained;

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.core.internal.cluster.render.BlockedIssuers;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.certificates.CaSteps;
@@ -127,7 +128,8 @@ public record ProvisioningPlanner(
             plan.add(readiness.awaitRollout(), "an earlier rollout did not finish");
         }
         if (!plan.isEmpty()) {
-            plan.add(readiness.awaitReady(), "of the whole control plane");
+            Optional<String> warning = new BlockedIssuers(plan.spec()).warning();
+            plan.add(readiness.awaitReady(), "of the whole control plane" + warning.map("; "::concat).orElse(""));
         }
         plan.add(dataStore.revokeLogins(), plan.reasons().toRevoke());
     }

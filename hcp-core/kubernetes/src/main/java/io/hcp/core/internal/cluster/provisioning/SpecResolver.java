@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.core.internal.spec.DependentDefaults;
+import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.endpoint.ChosenNames;
@@ -39,10 +41,37 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
      */
     public TenantControlPlane resolve(
             TenantControlPlane submitted, StoredTenant stored, Optional<Restoration> restoration) {
+        return resolve(new Input(submitted, submitted, stored.before(submitted)), stored, restoration);
+    }
+
+    /**
+     * Validates a spec that a user has edited in the custom resource, and fills in its defaults.
+     *
+     * @param written the spec as the user wrote it
+     * @param merged the same spec with the values that were assigned earlier, some of which may now be outdated
+     */
+    public TenantControlPlane resolveEdited(TenantControlPlane written, TenantControlPlane merged, StoredTenant stored) {
+        TenantControlPlane updated = new DependentDefaults(written, stored.lastAccepted()).update(merged);
+        Optional<TenantRecord> base =
+                stored.before(merged).map(record -> updated.equals(merged) ? record : record.withSpec(updated));
+        return resolve(new Input(written, updated, base), stored, Optional.empty());
+    }
+
+    /**
+     * A spec to resolve.
+     *
+     * @param written the spec as the user wrote it, for error messages
+     * @param base the tenant whose values the unset fields of {@code submitted} keep
+     */
+    private record Input(TenantControlPlane written, TenantControlPlane submitted, Optional<TenantRecord> base) {}
+
+    private TenantControlPlane resolve(Input input, StoredTenant stored, Optional<Restoration> restoration) {
+        TenantControlPlane submitted = input.submitted();
         Optional<TenantRecord> snapshot =
                 restoration.map(restore -> restore.head().tenant());
         Optional<TenantRecord> known = stored.before(submitted);
-        TenantControlPlane completed = complete(submitted, stored, known);
+        Optional<TenantRecord> served = known.filter(before -> before.bootstrapped() || before.servedVersion().isPresent());
+        TenantControlPlane completed = complete(submitted, stored, input.base());
         // A tenant that is created from a snapshot is no new tenant, so it does not get the default profile.
         TenantControlPlane resolved = snapshot.filter(any -> known.isEmpty())
                 .map(before ->
@@ -51,16 +80,18 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                         plane -> plane.performanceProfile(chosen.controlPlane().performanceProfile())))
                 .orElseGet(() -> withProfile(
                         completed, stored.resource().flatMap(tenant -> LastSpec.performanceProfile(tenant.object()))));
-        SpecValidator.check(
-                resolved,
+        new SubmittedSpec(input.written(), resolved, () -> served.map(before -> stored.lastAccepted().orElse(before.spec()))).check(
                 ClusterRules.ALL,
                 () -> known.isPresent()
                         ? AcceptedSpecs.of(stored)
                         : snapshot.stream().map(AcceptedSpec::of).toList());
         Stream.concat(known.stream(), snapshot.stream())
                 .forEach(record -> EncryptionRules.requirePlugin(resolved, record.encryption()));
-        known.filter(before -> before.bootstrapped() || before.servedVersion().isPresent())
-                .ifPresent(before -> {
+        served.ifPresent(before -> checkChange(before, resolved, stored, restoration));
+        return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
+    }
+
+    private static void checkChange(TenantRecord before, TenantControlPlane resolved, StoredTenant stored, Optional<Restoration> restoration) {
                     // A restore replaces the data, so the version that wrote the current data does not matter.
                     UnaryOperator<TenantControlPlane> from = spec ->
                             restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec;
@@ -75,9 +106,11 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                             .flatMap(TenantResource::chosenSpec)
                             .ifPresent(chosen -> SpecValidator.checkChange(
                                     chosen.withKubernetesVersion(resolved.kubernetesVersion()), resolved));
-                });
-        return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
+        if (restoration.isEmpty() && resolved.addons().coreDns()) {
+            SpecValidator.checkAddonChange(stored.lastAccepted().orElse(before.spec()), resolved);
+        }
     }
+
     /**
      * Returns the spec to save in a snapshot. Values that the library chose for this management cluster are removed,
      * because the snapshot may be restored in another cluster.

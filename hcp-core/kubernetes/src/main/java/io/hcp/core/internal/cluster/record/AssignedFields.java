@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.record;
 
+import io.hcp.core.internal.spec.DependentDefaults;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
@@ -68,6 +69,11 @@ public final class AssignedFields {
                 .orElse(object);
     }
 
+    /** Returns the spec without the assigned fields, or empty if the tenant stores all fields in its spec. */
+    public static Optional<TenantControlPlane> writtenSpec(ClusterObject stored) {
+        return text(stored).map(assigned -> read(stored));
+    }
+
     /** Returns {@code spec.tenantId} or the assigned id of a stored object, even if its spec cannot be parsed. */
     public static Optional<String> tenantId(ClusterObject object) {
         return merge(object).text(SPEC, "tenantId");
@@ -111,9 +117,11 @@ public final class AssignedFields {
         }
         try {
             TenantControlPlane author = read(stored);
-            TenantControlPlane defaults = ClusterDefaults.resolve(author, known.map(assigned -> read(complete)));
+            TenantControlPlane desired = read(changed);
+            DependentDefaults dependent = new DependentDefaults(author, Optional.of(desired));
+            TenantControlPlane defaults = ClusterDefaults.resolve(author, known.map(assigned -> dependent.update(read(complete))));
             Separation fields = new Separation(new LinkedHashMap<>(), new LinkedHashMap<>());
-            fields.add("", stored.object(SPEC), write(author), write(read(changed)), write(defaults));
+            fields.add("", stored.object(SPEC), write(author), write(desired), write(defaults));
             return with(changed, fields.spec(), JsonText.write(fields.assigned()));
         } catch (HcpException e) { // The spec is invalid. Leave it unchanged for its author to correct.
             return with(changed, stored.object(SPEC), known.orElse("{}"));

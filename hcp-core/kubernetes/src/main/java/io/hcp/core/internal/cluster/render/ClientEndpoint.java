@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.render;
 
+import io.hcp.core.internal.spec.value.UrlAuthority;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.ExposureType;
@@ -92,7 +93,8 @@ public record ClientEndpoint(TenantControlPlane tenant) {
      * @param known the URL that nodes and kubeconfigs use
      */
     public Optional<String> locksOut(URI known) {
-        if (isKnown() && known.getPort() == port() && isServed(known.getHost())) {
+        UrlAuthority server = UrlAuthority.of(known);
+        if (isKnown() && server.port() == port() && isServed(server.host())) {
             return Optional.empty();
         }
         return Optional.of(
@@ -101,9 +103,8 @@ public record ClientEndpoint(TenantControlPlane tenant) {
     }
 
     /** Returns whether the API servers' serving certificate is valid for this hostname or IP address. */
-    private boolean isServed(String host) {
+    private boolean isServed(String name) {
         NetworkProfile network = tenant.networkProfile();
-        String name = host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
         return network.hostname().filter(name::equals).isPresent()
                 || address().toString().equals(name)
                 || network.certSans().contains(name);

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  */
 record EgressObject(ObjectMetadata metadata, TenantControlPlane tenant, Optional<StoreAddress> store) {
     /** Link-local ranges and the other addresses of cloud metadata servers, which expose the credentials of nodes. */
-    private static final List<Cidr> METADATA = Stream.of(
+    static final List<Cidr> METADATA = Stream.of(
                     "169.254.0.0/16",
                     "100.100.100.200/32", // Alibaba Cloud
                     "168.63.129.16/32", // Azure
@@ -45,7 +45,7 @@ record EgressObject(ObjectMetadata metadata, TenantControlPlane tenant, Optional
             .map(Cidr::parse)
             .toList();
 
-    private static final List<Cidr> EVERYWHERE = List.of(Cidr.parse("0.0.0.0/0"), Cidr.parse("::/0"));
+    static final List<Cidr> EVERYWHERE = List.of(Cidr.parse("0.0.0.0/0"), Cidr.parse("::/0"));
 
     /** The ports to allow for DNS. OpenShift's DNS pods listen on port 5353 behind their Service. */
     private static final List<Integer> DNS = List.of(53, 5353);
@@ -103,6 +103,11 @@ record EgressObject(ObjectMetadata metadata, TenantControlPlane tenant, Optional
             rules.add(atPorts(Stream.of(port(KUBELET, "TCP"))));
         }
         return rules;
+    }
+
+    /** Returns whether a restricted policy allows a TCP port at every address. Ignores a shared datastore's ports. */
+    static boolean isOpenEverywhere(TenantControlPlane tenant, int port) {
+        return DNS.contains(port) || (port == KUBELET && !tenant.addons().konnectivity());
     }
 
     private static int portOf(String endpoint) {

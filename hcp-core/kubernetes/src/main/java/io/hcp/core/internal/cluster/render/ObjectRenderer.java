@@ -57,7 +57,7 @@ public record ObjectRenderer(TenantNames names, Optional<ClusterObject> owner) {
         TenantObjects objects = objects(tenant, store);
         return new DesiredObjects(
                 Models.tree(objects.controlPlane().serviceAccount()),
-                services(tenant.spec()),
+                services(tenant),
                 store.isPresent() ? List.of() : datastore(objects),
                 Stream.of(
                                 Optional.of(objects.controlPlane().budget()),
@@ -77,16 +77,16 @@ public record ObjectRenderer(TenantNames names, Optional<ClusterObject> owner) {
                 Models.tree(objects.etcd().statefulSet()));
     }
 
-    public ClusterObject service(TenantControlPlane tenant) {
-        return Models.tree(new ServiceObjects(metadata()).api(tenant));
+    public ClusterObject service(TenantRecord tenant) {
+        return Models.tree(new ServiceObjects(metadata(), tenant.renderRevision()).api(tenant.spec()));
     }
 
-    public ClusterObject tunnel(TenantControlPlane tenant) {
-        return Models.tree(new ServiceObjects(metadata()).tunnel(tenant));
+    public ClusterObject tunnel(TenantRecord tenant) {
+        return Models.tree(new ServiceObjects(metadata(), tenant.renderRevision()).tunnel(tenant.spec()));
     }
 
-    private List<ClusterObject> services(TenantControlPlane tenant) {
-        boolean hasOwn = tenant.addons().konnectivity() && !TunnelServer.sharesService(tenant);
+    private List<ClusterObject> services(TenantRecord tenant) {
+        boolean hasOwn = tenant.spec().addons().konnectivity() && !TunnelServer.sharesService(tenant.spec());
         return hasOwn ? List.of(service(tenant), tunnel(tenant)) : List.of(service(tenant));
     }
 

@@ -1,5 +1,8 @@
 package io.hcp.core.internal.cluster.render;
 
+import io.hcp.core.internal.blueprint.Blueprint;
+import java.util.Collections;
+import java.util.Set;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.IpAddress;
 import java.util.List;
@@ -18,9 +21,23 @@ final class RequestedAddress {
     private static final Pattern NAME = Pattern.compile("ip|address");
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,\\[\\]\"]+");
 
+    /** The annotations that refer to a reserved address by its name or id. */
+    private static final Set<String> REFERENCES = Set.of(
+            "service.beta.kubernetes.io/aws-load-balancer-eip-allocations",
+            "service.beta.kubernetes.io/azure-pip-name",
+            "service.beta.kubernetes.io/azure-pip-name-ipv6",
+            "service.beta.kubernetes.io/scw-loadbalancer-ip-ids",
+            "networking.gke.io/load-balancer-ip-addresses");
+
     private RequestedAddress() {}
 
-    static boolean isIn(Map<String, String> annotations) {
+    /** Like {@link #isIn(Map)}, and also detects references to reserved addresses if the render revision has that. */
+    static boolean isIn(Map<String, String> annotations, int revision) {
+        return isIn(annotations)
+                || (revision >= Blueprint.SERVICE_ADDRESSES && !Collections.disjoint(annotations.keySet(), REFERENCES));
+    }
+
+    private static boolean isIn(Map<String, String> annotations) {
         return annotations.entrySet().stream()
                 .anyMatch(annotation -> isName(annotation.getKey()) && isAddresses(annotation.getValue()));
     }

@@ -20,8 +20,12 @@ import io.hcp.konnectivity.TunnelServer;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Renders the Services of a tenant. */
-public record ServiceObjects(ObjectMetadata metadata) {
+/**
+ * Renders the Services of a tenant.
+ *
+ * @param revision the version of the rendering rules that the tenant uses
+ */
+public record ServiceObjects(ObjectMetadata metadata, int revision) {
     private static final String HTTPS = "https";
     private static final String TUNNEL = "tunnel";
 
@@ -67,7 +71,7 @@ public record ServiceObjects(ObjectMetadata metadata) {
      * Returns the network settings of the Konnectivity Service. If the spec gives that Service no annotations, it
      * inherits the annotations of the API servers' Service, except those that request an address or a hostname.
      */
-    private static NetworkProfile annotated(TenantControlPlane tenant) {
+    private NetworkProfile annotated(TenantControlPlane tenant) {
         NetworkProfile network = TunnelServer.network(tenant);
         if (!tenant.addons().konnectivityServiceAnnotations().isEmpty()) {
             return network.withServiceAnnotations(tenant.addons().konnectivityServiceAnnotations());
@@ -75,7 +79,7 @@ public record ServiceObjects(ObjectMetadata metadata) {
         Map<String, String> others = new TreeMap<>(network.serviceAnnotations());
         others.entrySet()
                 .removeIf(annotation ->
-                        annotation.getKey().contains("hostname") || RequestedAddress.isIn(Map.ofEntries(annotation)));
+                        annotation.getKey().contains("hostname") || RequestedAddress.isIn(Map.ofEntries(annotation), revision));
         return network.withServiceAnnotations(others);
     }
 
@@ -90,7 +94,7 @@ public record ServiceObjects(ObjectMetadata metadata) {
                 network.loadBalancerClass().ifPresent(spec::withLoadBalancerClass);
                 network.address()
                         .filter(address -> !NodeProxy.isOfNodes(address))
-                        .filter(address -> !RequestedAddress.isIn(network.serviceAnnotations()))
+                        .filter(address -> !RequestedAddress.isIn(network.serviceAnnotations(), revision))
                         .map(IpAddress::toString)
                         .ifPresent(spec::withLoadBalancerIP);
                 spec.withLoadBalancerSourceRanges(network.loadBalancerSourceRanges().stream()

@@ -64,7 +64,7 @@ public record TenantObjects(ObjectMetadata metadata, TenantControlPlane tenant, 
     }
 
     public ServiceObjects services() {
-        return new ServiceObjects(metadata);
+        return new ServiceObjects(metadata, blueprint.revision());
     }
 
     public SecretObjects secrets() {

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.machine.provisioning;
 
+import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.Cidr;
@@ -43,11 +44,9 @@ public final class MachineSpecResolver {
             PortSpace ports) {
         Optional<TenantControlPlane> stored = known.map(TenantRecord::spec);
         TenantControlPlane resolved = withAddress(SpecDefaults.resolve(submitted, stored), stored);
-        SpecValidator.check(
-                resolved,
-                LocalRules.ALL,
-                () -> accepted.stream().map(AcceptedSpec::of).toList());
+        new SubmittedSpec(submitted, resolved, () -> stored).check(LocalRules.ALL, () -> accepted.stream().map(AcceptedSpec::of).toList());
         known.ifPresent(before -> SpecValidator.checkChange(before.servedSpec(), resolved));
+        known.filter(TenantRecord::bootstrapped).ifPresent(before -> SpecValidator.checkAddonChange(before.spec(), resolved));
         requireLocalAddress(resolved, ports);
         requireNodesReach(resolved);
         return resolved;

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.rules.network;
 
+import java.util.regex.Pattern;
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
@@ -30,6 +31,8 @@ public final class NetworkRules {
 
     /** The longest prefix that is put before the cluster domain to form a DNS name in the API server's certificate. */
     private static final String LONGEST_NAME = "kubernetes.default.svc.";
+
+    private static final Pattern LAST_LABEL_STARTS_WITH_DIGIT = Pattern.compile(".*\\.\\d[^.]*");
 
     private NetworkRules() {}
 
@@ -66,6 +69,12 @@ public final class NetworkRules {
             }
             if (!Names.isDnsName(name)) {
                 problems.add("HostnameInvalid", PATH + "hostname", name, "use a lower-case DNS name");
+            } else if (LAST_LABEL_STARTS_WITH_DIGIT.matcher(name).matches()) {
+                problems.add(
+                        "HostnameInvalid",
+                        PATH + "hostname",
+                        name,
+                        "use a name whose last label starts with a letter: Java clients cannot connect to other names");
             }
         });
     }
