@@ -115,8 +115,22 @@ public final class UnderServices {
         }
     }
 
-    /** Keeps the assigned node ports if an update omits them. */
+    /** Keeps the assigned node ports if an update omits them, and assigns those that the Service needs from now on. */
     static ClusterObject withNodePortsOf(ClusterObject before, ClusterObject after) {
+        ClusterObject kept = withKeptNodePorts(before, after);
+        if (!kept.kind().equals(Kind.SERVICE) || !kept.text(SPEC, "type").equals(Optional.of(NODE_PORT))) {
+            return kept;
+        }
+        List<Map<String, Object>> ports = new ArrayList<>();
+        for (Map<String, Object> port : kept.objects(SPEC, "ports")) {
+            Map<String, Object> assigned = new LinkedHashMap<>(port);
+            assigned.putIfAbsent("nodePort", 32_000L + Math.floorMod(kept.name().hashCode(), 70) * 10L + ports.size());
+            ports.add(assigned);
+        }
+        return kept.with(ports, SPEC, "ports");
+    }
+
+    private static ClusterObject withKeptNodePorts(ClusterObject before, ClusterObject after) {
         if (!after.kind().equals(Kind.SERVICE) || !before.text("spec", "type").equals(after.text("spec", "type"))) {
             return after;
         }

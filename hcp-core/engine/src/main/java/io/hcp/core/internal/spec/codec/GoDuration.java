@@ -74,6 +74,9 @@ public final class GoDuration {
 
     /** Formats a duration like Go's {@code Duration.String}, for example {@code 1h0m0s}. */
     public static String format(Duration duration) {
+        if (duration.toSeconds() == Long.MIN_VALUE) {
+            return duration.toSeconds() + "s"; // Negating this duration would overflow.
+        }
         if (duration.isNegative()) {
             return "-" + format(duration.negated());
         }

@@ -66,6 +66,7 @@ public final class DataStoreRules {
         Duration heartbeat = etcd.heartbeatInterval().orElse(DEFAULT_HEARTBEAT);
         Duration election = etcd.electionTimeout().orElse(DEFAULT_ELECTION);
         boolean tooShort = heartbeat.compareTo(MOST_HEARTBEAT) <= 0
+                && !heartbeat.isNegative()
                 && election.compareTo(heartbeat.multipliedBy(HEARTBEATS_PER_ELECTION)) < 0;
         if (tooShort || election.compareTo(MOST_ELECTION) > 0) {
             problems.add(

@@ -16,9 +16,9 @@ public final class ImageRules {
 
     private static final String PATH = "spec.controlPlane.registrySettings.";
 
-    /** A host with an optional port and path, as in an image reference. */
+    /** A host with an optional port and path, as in an image reference. Possessive, so long texts need no stack. */
     private static final Pattern REGISTRY = Pattern.compile(
-            "[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?(?::[0-9]{1,5})?(?:/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*");
+            "[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?(?::[0-9]{1,5})?(?:/[a-z0-9]++(?:(?:__|[._]|-++)[a-z0-9]++)*+)*+");
 
     /**
      * Matches the name and tag of each image that tenants run, in any version. Digests for other images are rejected,

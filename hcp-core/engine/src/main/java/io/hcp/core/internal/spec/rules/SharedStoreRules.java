@@ -18,7 +18,7 @@ public final class SharedStoreRules {
 
     private static final Pattern SERVER = Pattern.compile("(?:\\[[0-9a-fA-F:]+]|[-a-zA-Z0-9.]+):[0-9]{1,5}");
 
-    private static final Pattern BUCKET = Pattern.compile("s3://[-a-zA-Z0-9._]+(?:/[-a-zA-Z0-9._]+)*");
+    private static final Pattern BUCKET = Pattern.compile("s3://[-a-zA-Z0-9._]+(?:/[-a-zA-Z0-9._]++)*+");
     private static final int MAX_IDENTIFIER = 63;
     private static final int MOST_INSTANCES = 9;
     private static final long LEAST_STORAGE = 1L << 30;

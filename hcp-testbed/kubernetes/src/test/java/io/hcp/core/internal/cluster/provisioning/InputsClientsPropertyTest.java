@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.provisioning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.TenantControlPlane;
@@ -105,6 +106,25 @@ class InputsClientsPropertyTest extends InputPods {
         }
     }
 
+    /** Only earlier ServiceAccount issuers, and replicas that highAvailability raises, reach the written spec. */
+    private void assertKeepsWrittenSpec(TenantControlPlane spec) {
+        Map<String, String> written = Documents.values(AssignedFields.writtenSpec(object(OWN)).orElseThrow());
+        Map<String, String> expected = Documents.values(spec);
+        written.remove("spec.kubernetes.acceptedServiceAccountIssuers");
+        if (spec.highAvailability()) {
+            expected.replace("spec.controlPlane.replicas", "3");
+        }
+        assertThat(written).containsExactlyInAnyOrderEntriesOf(expected);
+    }
+
+    private Optional<String> refused(Client client, TenantControlPlane spec) {
+        try {
+            return plan(client, spec).obstacles().stream().map(Object::toString).findFirst();
+        } catch (InvalidSpecException e) {
+            return Optional.of(e.problem());
+        }
+    }
+
     /** Returns the stored fields or the error after each change. A change that is refused is left out of the next. */
     private List<String> outcomes(Client client, List<List<String>> changes) {
         world = new UnderWorld();
@@ -114,17 +134,15 @@ class InputsClientsPropertyTest extends InputPods {
             TenantControlPlane spec = spec(Stream.concat(accepted.stream(), changes.get(i).stream())
                             .toList())
                     .withTenantId(ID);
+            Optional<String> refusal = refused(client, spec);
+            if (refusal.isPresent()) {
+                outcomes.add(i + " " + refusal.get());
+                continue;
+            }
             try {
-                if (!plan(client, spec).obstacles().isEmpty()) {
-                    outcomes.add(i + " is blocked");
-                    continue;
-                }
                 submit(client, spec);
             } catch (HcpException e) {
                 outcomes.add(i + " " + e.kind() + " " + e.problem());
-                if (e instanceof InvalidSpecException) {
-                    continue;
-                }
                 break;
             }
             accepted.addAll(changes.get(i));
@@ -132,7 +150,7 @@ class InputsClientsPropertyTest extends InputPods {
                 outcomes.add(i + " " + field);
             }
             if (client == Client.KUBECTL) {
-                assertThat(AssignedFields.writtenSpec(object(OWN))).as("%s", changes).contains(spec);
+                assertKeepsWrittenSpec(spec);
             }
         }
         return outcomes;

@@ -73,6 +73,17 @@ class InputsDefaultsTest extends InputPods {
         assertThat(apiServer().requests()).isEqualTo(apiServer().limits());
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void change_exposure_movesTheKonnectivityEndpoint(Client client) {
+        String tunnel = "addons: {konnectivity: {enabled: true}}";
+        submit(client, spec(tunnel));
+
+        submit(client, spec(tunnel, "networkProfile: {exposure: NodePort, address: 192.0.2.77}"));
+
+        assertThat(stored().addons().konnectivityAddress()).isEqualTo(stored().networkProfile().address());
+    }
+
     /** An earlier release left the assigned limit as it was when the request changed. */
     @Test
     void reconcile_limitThatDidNotFollowEarlier_restartsNothing() {

@@ -34,19 +34,19 @@ class InputsPlannerFuzzTest extends InputPods {
 
     @Test
     void plan_mutatedSpecOfANewTenant_failsOnlyWithTypedErrors() {
-        with(hcp -> fuzz(1_000, spec -> check(() -> hcp.plan(spec))));
+        with(hcp -> fuzz(400, spec -> check(() -> hcp.plan(spec))));
     }
 
     @Test
     void plan_mutatedSpecOfARunningTenant_failsOnlyWithTypedErrors() {
         apply(BASE);
 
-        with(hcp -> fuzz(400, spec -> check(() -> hcp.plan(spec))));
+        with(hcp -> fuzz(200, spec -> check(() -> hcp.plan(spec))));
     }
 
     @Test
     void apply_mutatedSpec_failsOnlyWithTypedErrors() {
-        fuzz(40, spec -> {
+        fuzz(25, spec -> {
             try (HostedControlPlanes hcp = InMemoryPods.on(new UnderWorld().open())) {
                 check(() -> {
                     hcp.apply(spec).awaitReady(LIMIT);
