@@ -1,14 +1,14 @@
 package io.hcp.core;
 
-import io.hcp.core.internal.spec.form.ManifestReader;
-import java.util.function.Function;
-import java.util.List;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.form.DataStoreSchema;
 import io.hcp.core.internal.spec.form.Documents;
+import io.hcp.core.internal.spec.form.ManifestReader;
 import io.hcp.core.internal.spec.kamaji.KamajiConverter;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Reads and writes specs as YAML or JSON, for configuration files and GitOps. The documents are the resources

@@ -22,11 +22,50 @@ import org.junit.jupiter.api.Test;
 class InputsManifestsFuzzTest {
     private static final int CASES = Boolean.getBoolean("hcp.full") ? 10_000 : 500;
     private static final List<String> SYNTAX = List.of(
-            "\t", "\n", "\r", " ", "\n---\n", "\n...\n", ": ", "- ", "? ", ",", "[", "]", "{", "}", "}{", "\"", "'", "\\",
-            "\\U", "#", "&a ", "*a ", "<<: ", "!", "!!int ", "!!map ", "!!set ", "!!binary ", "|", ">9", "%", "~", "0x",
-            "1e999", "\uFEFF", "\u0000", "\ud83d", "\ud83d\ude00", "kind: List\nitems:\n", " " + SpecMutator.SECRET + " ");
-    private static final TenantControlPlane PLAIN =
-            TenantControlPlane.builder().name("acme").kubernetesVersion("1.36.3").build();
+            "\t",
+            "\n",
+            "\r",
+            " ",
+            "\n---\n",
+            "\n...\n",
+            ": ",
+            "- ",
+            "? ",
+            ",",
+            "[",
+            "]",
+            "{",
+            "}",
+            "}{",
+            "\"",
+            "'",
+            "\\",
+            "\\U",
+            "#",
+            "&a ",
+            "*a ",
+            "<<: ",
+            "!",
+            "!!int ",
+            "!!map ",
+            "!!set ",
+            "!!binary ",
+            "|",
+            ">9",
+            "%",
+            "~",
+            "0x",
+            "1e999",
+            "\uFEFF",
+            "\u0000",
+            "\ud83d",
+            "\ud83d\ude00",
+            "kind: List\nitems:\n",
+            " " + SpecMutator.SECRET + " ");
+    private static final TenantControlPlane PLAIN = TenantControlPlane.builder()
+            .name("acme")
+            .kubernetesVersion("1.36.3")
+            .build();
 
     private final Seeded seed = Seeds.print(InputsManifestsFuzzTest.class);
     private final SpecGenerator specs = new SpecGenerator(seed);

@@ -15,13 +15,19 @@ class InputsLocalTest {
     /** Related to input 2a. */
     @Test
     void plan_dnsAddressInTheDefaultRange_isAccepted() {
-        elsewhere(world, hcp -> assertThat(hcp.plan(ACME.withNetworkProfile(n -> n.dnsServiceIps("10.96.0.53"))).obstacles()).isEmpty());
+        elsewhere(
+                world,
+                hcp -> assertThat(hcp.plan(ACME.withNetworkProfile(n -> n.dnsServiceIps("10.96.0.53")))
+                                .obstacles())
+                        .isEmpty());
     }
 
     /** Input 2c. */
     @Test
     void plan_conflictWithADefault_saysThatItIsADefault() {
-        elsewhere(world, hcp -> assertThatThrownBy(() -> hcp.plan(ACME.withNetworkProfile(n -> n.podCidrs("10.0.0.0/8"))))
-                .hasMessageContaining("[10.96.0.0/12] is its default"));
+        elsewhere(
+                world,
+                hcp -> assertThatThrownBy(() -> hcp.plan(ACME.withNetworkProfile(n -> n.podCidrs("10.0.0.0/8"))))
+                        .hasMessageContaining("[10.96.0.0/12] is its default"));
     }
 }

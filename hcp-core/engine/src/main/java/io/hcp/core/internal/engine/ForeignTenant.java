@@ -1,6 +1,5 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.api.Condition;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
@@ -21,6 +20,7 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.AcceptedSpec;
 import io.hcp.core.internal.spec.SpecDefaults;
 import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.core.internal.time.Poller;
 import io.hcp.core.internal.time.Time;
 import java.io.IOException;
@@ -59,9 +59,10 @@ record ForeignTenant(String name, TenantBackend tenant, Time time, RandomGenerat
 
     private TenantControlPlane resolve(TenantControlPlane submitted, Optional<TenantControlPlane> stored) {
         TenantControlPlane resolved = SpecDefaults.resolve(submitted, stored);
-        new SubmittedSpec(submitted, resolved, () -> stored).check(
-                List.of(),
-                () -> stored.stream().map(ForeignTenant::accepted).toList());
+        new SubmittedSpec(submitted, resolved, () -> stored)
+                .check(
+                        List.of(),
+                        () -> stored.stream().map(ForeignTenant::accepted).toList());
         stored.ifPresent(before -> SpecValidator.checkChange(before, resolved));
         return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
     }

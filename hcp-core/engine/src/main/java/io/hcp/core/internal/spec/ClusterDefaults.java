@@ -221,7 +221,8 @@ public final class ClusterDefaults {
         return Stream.of(profile.requests().memory(), otherwise.requests().memory())
                 .flatMap(Optional::stream)
                 .max(Comparator.naturalOrder())
-                .map(most -> Quantity.parse(((Math.min(most.bytes(), Long.MAX_VALUE / LIMIT_FACTOR) * LIMIT_FACTOR) >> 20) + "Mi"));
+                .map(most -> Quantity.parse(
+                        ((Math.min(most.bytes(), Long.MAX_VALUE / LIMIT_FACTOR) * LIMIT_FACTOR) >> 20) + "Mi"));
     }
 
     private static <T extends Comparable<T>> T least(T amount, Optional<T> limit) {

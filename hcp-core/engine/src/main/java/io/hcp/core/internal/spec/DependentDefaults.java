@@ -24,8 +24,8 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
 
     private static final Resources ETCD = new Resources(
             spec -> spec.dataStore().etcd().resources(),
-            (spec, value) ->
-                    spec.withDataStore(spec.dataStore().withEtcd(spec.dataStore().etcd().withResources(value))));
+            (spec, value) -> spec.withDataStore(
+                    spec.dataStore().withEtcd(spec.dataStore().etcd().withResources(value))));
 
     private static final List<Resources> CONTROL_PLANE = List.of(
             new Resources(
@@ -81,8 +81,9 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
     private TenantControlPlane withResources(Resources component, TenantControlPlane merged) {
         ResourceProfile own = component.get().apply(written);
         TenantControlPlane kept = ClusterDefaults.resolve(component.set().apply(merged, own), Optional.of(merged));
-        TenantControlPlane requested =
-                component.set().apply(merged, own.withRequests(component.get().apply(kept).requests()));
+        TenantControlPlane requested = component
+                .set()
+                .apply(merged, own.withRequests(component.get().apply(kept).requests()));
         return component.get().apply(merged).limits().memory().isEmpty()
                 ? requested
                 : component
@@ -124,12 +125,12 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
     private TenantControlPlane withoutOldEndpoints(TenantControlPlane merged, TenantControlPlane before) {
         TenantControlPlane applied = ClusterDefaults.resolve(written, Optional.of(before));
         NetworkProfile network = merged.networkProfile();
-        return merged.withNetworkProfile(network.withHostname(
-                                keptIf(applied.networkProfile().hostname(), network.hostname()))
-                        .withPort(
-                                changesExposure(before)
-                                        ? written.networkProfile().port()
-                                        : network.port()))
+        return merged.withNetworkProfile(
+                        network.withHostname(keptIf(applied.networkProfile().hostname(), network.hostname()))
+                                .withPort(
+                                        changesExposure(before)
+                                                ? written.networkProfile().port()
+                                                : network.port()))
                 .withAddons(addons -> addons.konnectivityAddress(keptIf(
                                 applied.addons().konnectivityAddress(),
                                 merged.addons().konnectivityAddress()))

@@ -197,7 +197,8 @@ public final class SpecValidator {
      */
     public static void checkNamed(TenantControlPlane tenant, List<Rule> backend) {
         if (!isName(tenant.name())) {
-            new SubmittedSpec(tenant, SpecDefaults.resolve(tenant, Optional.empty()), Optional::empty).check(backend, List::of);
+            new SubmittedSpec(tenant, SpecDefaults.resolve(tenant, Optional.empty()), Optional::empty)
+                    .check(backend, List::of);
         }
     }
 

@@ -38,7 +38,7 @@ public record SubmittedSpec(
             SpecValidator.check(resolved, backend, accepted);
         } catch (InvalidSpecException e) {
             Optional<TenantControlPlane> current = existing.get();
-Map<String, String> notes = notesOnUnsetFields(current);
+            Map<String, String> notes = notesOnUnsetFields(current);
             throw new InvalidSpecException(e.problems().stream()
                     .map(problem -> current.map(before -> ExistingTenantRemedies.adapt(problem, before, resolved))
                             .orElse(problem))

@@ -1,12 +1,12 @@
 package io.hcp.core.internal.worker;
 
-import io.hcp.core.internal.spec.value.UrlAuthority;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Images;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.catalog.Release;
 import io.hcp.core.internal.spec.value.NodeProxy;
+import io.hcp.core.internal.spec.value.UrlAuthority;
 import io.hcp.konnectivity.TunnelAgents;
 import io.hcp.konnectivity.TunnelServer;
 import java.net.URI;
@@ -165,7 +165,9 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
         values.put("server-host", UrlAuthority.of(server).host());
         values.put("server-port", String.valueOf(UrlAuthority.of(server).port()));
         if (addon == Addon.COREDNS) {
-            return Template.read(addon.title(), values).stream().map(dnsService()::applyTo).toList();
+            return Template.read(addon.title(), values).stream()
+                    .map(dnsService()::applyTo)
+                    .toList();
         }
         return addon == Addon.KONNECTIVITY
                 ? Template.fill(TunnelAgents.template(revision), values).stream()

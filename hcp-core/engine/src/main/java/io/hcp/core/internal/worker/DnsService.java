@@ -3,12 +3,12 @@ package io.hcp.core.internal.worker;
 import io.hcp.api.model.IpAddress;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.TenantObject;
+import io.hcp.core.internal.yaml.JsonText;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
-import io.hcp.core.internal.yaml.JsonText;
 
 /**
  * Gives Service {@code kube-dns} of a dual-stack tenant both addresses that its kubelets use as name servers.
@@ -33,7 +33,11 @@ record DnsService(List<IpAddress> addresses, int revision) {
         Map<String, Object> service = copy(new Load(LoadSettings.builder().build()).loadFromString(object.json()));
         Map<String, Object> spec = copy(service.getOrDefault("spec", Map.of()));
         spec.put("clusterIPs", addresses.stream().map(IpAddress::toString).toList());
-        spec.put("ipFamilies", addresses.stream().map(address -> address.isIpv4() ? "IPv4" : "IPv6").toList());
+        spec.put(
+                "ipFamilies",
+                addresses.stream()
+                        .map(address -> address.isIpv4() ? "IPv4" : "IPv6")
+                        .toList());
         spec.put("ipFamilyPolicy", "RequireDualStack");
         service.put("spec", spec);
         return new TenantObject(object.collection(), object.name(), JsonText.write(service));

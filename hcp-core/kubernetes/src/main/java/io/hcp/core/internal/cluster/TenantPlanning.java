@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster;
 
-import io.hcp.core.internal.cluster.record.AssignedFields;
-import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
@@ -14,9 +12,11 @@ import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
+import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rotation.RotationPlanner;
 import io.hcp.core.internal.cluster.rotation.RotationState;
+import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
@@ -56,7 +56,8 @@ record TenantPlanning(
     private Optional<TenantControlPlane> editedSpec(PlanKind kind, StoredTenant stored) {
         return stored.resource()
                 .map(TenantResource::object)
-                .filter(merged -> kind == PlanKind.RECONCILE && resource.refusal().isEmpty())
+                .filter(merged ->
+                        kind == PlanKind.RECONCILE && resource.refusal().isEmpty())
                 .filter(merged -> !LastSpec.of(merged).equals(Optional.of(merged.object("spec"))))
                 .flatMap(merged -> resource.seen().filter(written -> written.generation() == merged.generation()))
                 .flatMap(AssignedFields::writtenSpec);

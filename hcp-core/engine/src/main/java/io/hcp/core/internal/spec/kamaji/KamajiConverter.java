@@ -1,8 +1,8 @@
 package io.hcp.core.internal.spec.kamaji;
 
-import io.hcp.core.internal.spec.codec.ManifestObject;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.core.internal.spec.codec.ManifestObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

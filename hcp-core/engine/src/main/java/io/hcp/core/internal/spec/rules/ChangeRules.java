@@ -1,9 +1,7 @@
 package io.hcp.core.internal.spec.rules;
 
-import io.hcp.api.model.IpAddress;
-import java.util.Collections;
-import java.util.List;
 import io.hcp.api.model.EtcdProfile;
+import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
@@ -11,6 +9,8 @@ import io.hcp.core.internal.spec.codec.ImmutableField;
 import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.core.internal.spec.value.NodeProxy;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /** Validates changes to an existing tenant. The immutable fields are declared in {@link TenantSchema}. */
@@ -69,13 +69,16 @@ public final class ChangeRules {
         List<IpAddress> after = desired.networkProfile().dnsServiceIps();
         boolean keepsService = applied.addons().coreDns()
                 && desired.addons().coreDns()
-                && applied.networkProfile().serviceCidrs().equals(desired.networkProfile().serviceCidrs());
+                && applied.networkProfile()
+                        .serviceCidrs()
+                        .equals(desired.networkProfile().serviceCidrs());
         if (keepsService && Collections.indexOfSubList(after, before) != 0) {
             problems.add(
                     "DnsAddressInUse",
                     "spec.networkProfile.dnsServiceIPs",
                     after,
-                    "use " + before + ", which kube-dns and joined nodes have; or disable addons.coreDNS with this change,"
+                    "use " + before
+                            + ", which kube-dns and joined nodes have; or disable addons.coreDNS with this change,"
                             + " enable it again, and set clusterDNS in each node's kubelet");
         }
     }

@@ -1,11 +1,11 @@
 package io.hcp.core.internal.spec.rules;
 
-import io.hcp.core.internal.spec.rules.network.TunnelPortRules;
 import io.hcp.api.model.ComponentProfile;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
+import io.hcp.core.internal.spec.rules.network.TunnelPortRules;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,7 +21,7 @@ public final class ClusterRules {
             ClusterRules::name,
             ClusterRules::address,
             FamilyRule::check,
-TunnelPortRules::check,
+            TunnelPortRules::check,
             ClusterRules::ending,
             ClusterRules::audit,
             ClusterRules::probes,

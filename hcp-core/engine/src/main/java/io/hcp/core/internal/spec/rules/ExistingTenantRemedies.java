@@ -25,11 +25,12 @@ public final class ExistingTenantRemedies {
                                     + " quota, take a snapshot, delete the tenant, and restore the snapshot into a larger datastore")
                             .formatted(half(size.get()), size.get()));
         }
-        boolean isNodeMask = (problem.code().equals("CidrTooSmall") || problem.code().equals("CidrTooLarge"))
-                && problem.path().startsWith("spec.networkProfile.podCidrs")
-                && stored.networkProfile()
-                        .podCidrs()
-                        .equals(desired.networkProfile().podCidrs());
+        boolean isNodeMask =
+                (problem.code().equals("CidrTooSmall") || problem.code().equals("CidrTooLarge"))
+                        && problem.path().startsWith("spec.networkProfile.podCidrs")
+                        && stored.networkProfile()
+                                .podCidrs()
+                                .equals(desired.networkProfile().podCidrs());
         return isNodeMask
                 ? new Problem(
                         problem.code(),

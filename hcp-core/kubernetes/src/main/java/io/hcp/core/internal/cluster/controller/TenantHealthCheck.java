@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.controller;
 
-import io.hcp.core.internal.cluster.status.IssuersCondition;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlaneStatus.ComponentStatus;
 import io.hcp.api.error.HcpException;
@@ -19,6 +18,7 @@ import io.hcp.core.internal.cluster.state.AcceptedSpecs;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.status.IssuersCondition;
 import io.hcp.core.internal.cluster.status.MetricsServerCondition;
 import io.hcp.core.internal.cluster.status.RedundancyCondition;
 import io.hcp.core.internal.cluster.view.ContainerStatusView;
@@ -86,7 +86,7 @@ public record TenantHealthCheck(
                         status.condition(Condition.DATASTORE_HAS_SPACE),
                         status.condition(Condition.DATASTORE_MEMBERS_READY),
                         MetricsServerCondition.of(tenant.object()),
-IssuersCondition.of(tenant.object()),
+                        IssuersCondition.of(tenant.object()),
                         OpenAdoption.condition(tenant),
                         status.condition(Condition.MANIFESTS_APPLIED),
                         status.condition(Condition.KEYS_ROTATED),

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.endpoint;
 
-import io.hcp.core.internal.spec.TenantRecord;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -18,6 +17,7 @@ import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
 import java.time.Duration;

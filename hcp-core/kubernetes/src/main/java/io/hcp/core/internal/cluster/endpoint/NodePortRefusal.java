@@ -33,7 +33,8 @@ final class NodePortRefusal {
         String port = refused.group(1);
         String path = "spec.networkProfile.port";
         String remedy = "use another port";
-        Optional<String> ofApi = api.flatMap(network -> network.nodePort().or(network::port)).map(Object::toString);
+        Optional<String> ofApi =
+                api.flatMap(network -> network.nodePort().or(network::port)).map(Object::toString);
         if (api.isEmpty() || !ofApi.equals(Optional.of(port))) {
             path = "spec.addons.konnectivity.port";
         } else if (api.get().nodePort().isPresent()) {

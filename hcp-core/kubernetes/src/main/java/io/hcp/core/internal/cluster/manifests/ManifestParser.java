@@ -1,8 +1,8 @@
 package io.hcp.core.internal.cluster.manifests;
 
-import io.hcp.core.internal.spec.codec.YamlSeparators;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.spec.codec.YamlSeparators;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

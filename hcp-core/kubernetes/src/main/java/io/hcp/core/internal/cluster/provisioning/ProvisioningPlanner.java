@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.provisioning;
 
-import io.hcp.core.internal.cluster.render.BlockedIssuers;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.certificates.CaSteps;
@@ -13,6 +12,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.probe.QuotaSteps;
+import io.hcp.core.internal.cluster.render.BlockedIssuers;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.step.StepPlan;
@@ -129,7 +129,9 @@ public record ProvisioningPlanner(
         }
         if (!plan.isEmpty()) {
             Optional<String> warning = new BlockedIssuers(plan.spec()).warning();
-            plan.add(readiness.awaitReady(), "of the whole control plane" + warning.map("; "::concat).orElse(""));
+            plan.add(
+                    readiness.awaitReady(),
+                    "of the whole control plane" + warning.map("; "::concat).orElse(""));
         }
         plan.add(dataStore.revokeLogins(), plan.reasons().toRevoke());
     }

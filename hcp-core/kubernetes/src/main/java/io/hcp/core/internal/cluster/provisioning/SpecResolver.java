@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster.provisioning;
 
-import io.hcp.core.internal.spec.DependentDefaults;
-import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.endpoint.ChosenNames;
@@ -17,8 +15,10 @@ import io.hcp.core.internal.engine.Ids;
 import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.spec.AcceptedSpec;
 import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.DependentDefaults;
 import io.hcp.core.internal.spec.SpecDefaults;
 import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.ClusterRules;
 import io.hcp.core.internal.spec.rules.EncryptionRules;
@@ -50,7 +50,8 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
      * @param written the spec as the user wrote it
      * @param merged the same spec with the values that were assigned earlier, some of which may now be outdated
      */
-    public TenantControlPlane resolveEdited(TenantControlPlane written, TenantControlPlane merged, StoredTenant stored) {
+    public TenantControlPlane resolveEdited(
+            TenantControlPlane written, TenantControlPlane merged, StoredTenant stored) {
         TenantControlPlane updated = new DependentDefaults(written, stored.lastAccepted()).update(merged);
         Optional<TenantRecord> base =
                 stored.before(merged).map(record -> updated.equals(merged) ? record : record.withSpec(updated));
@@ -70,7 +71,8 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
         Optional<TenantRecord> snapshot =
                 restoration.map(restore -> restore.head().tenant());
         Optional<TenantRecord> known = stored.before(submitted);
-        Optional<TenantRecord> served = known.filter(before -> before.bootstrapped() || before.servedVersion().isPresent());
+        Optional<TenantRecord> served = known.filter(
+                before -> before.bootstrapped() || before.servedVersion().isPresent());
         TenantControlPlane completed = complete(submitted, stored, input.base());
         // A tenant that is created from a snapshot is no new tenant, so it does not get the default profile.
         TenantControlPlane resolved = snapshot.filter(any -> known.isEmpty())
@@ -80,32 +82,36 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                         plane -> plane.performanceProfile(chosen.controlPlane().performanceProfile())))
                 .orElseGet(() -> withProfile(
                         completed, stored.resource().flatMap(tenant -> LastSpec.performanceProfile(tenant.object()))));
-        new SubmittedSpec(input.written(), resolved, () -> served.map(before -> stored.lastAccepted().orElse(before.spec()))).check(
-                ClusterRules.ALL,
-                () -> known.isPresent()
-                        ? AcceptedSpecs.of(stored)
-                        : snapshot.stream().map(AcceptedSpec::of).toList());
+        new SubmittedSpec(
+                        input.written(),
+                        resolved,
+                        () -> served.map(before -> stored.lastAccepted().orElse(before.spec())))
+                .check(
+                        ClusterRules.ALL,
+                        () -> known.isPresent()
+                                ? AcceptedSpecs.of(stored)
+                                : snapshot.stream().map(AcceptedSpec::of).toList());
         Stream.concat(known.stream(), snapshot.stream())
                 .forEach(record -> EncryptionRules.requirePlugin(resolved, record.encryption()));
         served.ifPresent(before -> checkChange(before, resolved, stored, restoration));
         return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
     }
 
-    private static void checkChange(TenantRecord before, TenantControlPlane resolved, StoredTenant stored, Optional<Restoration> restoration) {
-                    // A restore replaces the data, so the version that wrote the current data does not matter.
-                    UnaryOperator<TenantControlPlane> from = spec ->
-                            restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec;
-                    Optional<UpgradeState> upgrade =
-                            stored.resource().flatMap(tenant -> UpgradeState.inProgress(tenant.object()));
-                    if (upgrade.filter(UpgradeState::isRollingBack).isEmpty()) {
-                        SpecValidator.checkChange(from.apply(withDefaults(before.servedSpec())), resolved);
-                    }
-                    upgrade.ifPresent(open -> SpecValidator.checkChange(
-                            from.apply(withDefaults(before.spec()).withKubernetesVersion(open.reached())), resolved));
-                    stored.resource()
-                            .flatMap(TenantResource::chosenSpec)
-                            .ifPresent(chosen -> SpecValidator.checkChange(
-                                    chosen.withKubernetesVersion(resolved.kubernetesVersion()), resolved));
+    private static void checkChange(
+            TenantRecord before, TenantControlPlane resolved, StoredTenant stored, Optional<Restoration> restoration) {
+        // A restore replaces the data, so the version that wrote the current data does not matter.
+        UnaryOperator<TenantControlPlane> from =
+                spec -> restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec;
+        Optional<UpgradeState> upgrade = stored.resource().flatMap(tenant -> UpgradeState.inProgress(tenant.object()));
+        if (upgrade.filter(UpgradeState::isRollingBack).isEmpty()) {
+            SpecValidator.checkChange(from.apply(withDefaults(before.servedSpec())), resolved);
+        }
+        upgrade.ifPresent(open -> SpecValidator.checkChange(
+                from.apply(withDefaults(before.spec()).withKubernetesVersion(open.reached())), resolved));
+        stored.resource()
+                .flatMap(TenantResource::chosenSpec)
+                .ifPresent(chosen -> SpecValidator.checkChange(
+                        chosen.withKubernetesVersion(resolved.kubernetesVersion()), resolved));
         if (restoration.isEmpty() && resolved.addons().coreDns()) {
             SpecValidator.checkAddonChange(stored.lastAccepted().orElse(before.spec()), resolved);
         }

@@ -1,12 +1,12 @@
 package io.hcp.core.internal.cluster.record;
 
-import io.hcp.core.internal.spec.DependentDefaults;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.DependentDefaults;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.core.internal.yaml.JsonText;
 import java.util.LinkedHashMap;
@@ -119,7 +119,8 @@ public final class AssignedFields {
             TenantControlPlane author = read(stored);
             TenantControlPlane desired = read(changed);
             DependentDefaults dependent = new DependentDefaults(author, Optional.of(desired));
-            TenantControlPlane defaults = ClusterDefaults.resolve(author, known.map(assigned -> dependent.update(read(complete))));
+            TenantControlPlane defaults =
+                    ClusterDefaults.resolve(author, known.map(assigned -> dependent.update(read(complete))));
             Separation fields = new Separation(new LinkedHashMap<>(), new LinkedHashMap<>());
             fields.add("", stored.object(SPEC), write(author), write(desired), write(defaults));
             return with(changed, fields.spec(), JsonText.write(fields.assigned()));

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.render;
 
-import io.hcp.core.internal.spec.value.UrlAuthority;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.ExposureType;
@@ -11,6 +10,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.spec.value.NodeProxy;
+import io.hcp.core.internal.spec.value.UrlAuthority;
 import java.net.URI;
 import java.util.Optional;
 

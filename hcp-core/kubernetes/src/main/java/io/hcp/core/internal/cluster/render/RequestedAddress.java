@@ -1,13 +1,13 @@
 package io.hcp.core.internal.cluster.render;
 
-import io.hcp.core.internal.blueprint.Blueprint;
-import java.util.Collections;
-import java.util.Set;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.IpAddress;
+import io.hcp.core.internal.blueprint.Blueprint;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 

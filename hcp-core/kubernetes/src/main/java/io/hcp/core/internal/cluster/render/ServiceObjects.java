@@ -78,8 +78,8 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
         }
         Map<String, String> others = new TreeMap<>(network.serviceAnnotations());
         others.entrySet()
-                .removeIf(annotation ->
-                        annotation.getKey().contains("hostname") || RequestedAddress.isIn(Map.ofEntries(annotation), revision));
+                .removeIf(annotation -> annotation.getKey().contains("hostname")
+                        || RequestedAddress.isIn(Map.ofEntries(annotation), revision));
         return network.withServiceAnnotations(others);
     }
 

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.machine.provisioning;
 
-import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.Cidr;
@@ -13,6 +12,7 @@ import io.hcp.core.internal.gateway.PortSpace;
 import io.hcp.core.internal.spec.AcceptedSpec;
 import io.hcp.core.internal.spec.SpecDefaults;
 import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.LocalRules;
 import io.hcp.core.internal.worker.Addons;
@@ -44,9 +44,13 @@ public final class MachineSpecResolver {
             PortSpace ports) {
         Optional<TenantControlPlane> stored = known.map(TenantRecord::spec);
         TenantControlPlane resolved = withAddress(SpecDefaults.resolve(submitted, stored), stored);
-        new SubmittedSpec(submitted, resolved, () -> stored).check(LocalRules.ALL, () -> accepted.stream().map(AcceptedSpec::of).toList());
+        new SubmittedSpec(submitted, resolved, () -> stored)
+                .check(
+                        LocalRules.ALL,
+                        () -> accepted.stream().map(AcceptedSpec::of).toList());
         known.ifPresent(before -> SpecValidator.checkChange(before.servedSpec(), resolved));
-        known.filter(TenantRecord::bootstrapped).ifPresent(before -> SpecValidator.checkAddonChange(before.spec(), resolved));
+        known.filter(TenantRecord::bootstrapped)
+                .ifPresent(before -> SpecValidator.checkAddonChange(before.spec(), resolved));
         requireLocalAddress(resolved, ports);
         requireNodesReach(resolved);
         return resolved;

@@ -34,10 +34,14 @@ abstract class InputPods extends RemediedPods {
             spec = merged(spec, YamlText.readAll("{" + fragment + "}").get(0));
         }
         return Manifests.read(YamlText.write(Map.of(
-                "apiVersion", "hcp.io/v1alpha1",
-                "kind", "TenantControlPlane",
-                "metadata", Map.of("name", "acme"),
-                "spec", spec)));
+                "apiVersion",
+                "hcp.io/v1alpha1",
+                "kind",
+                "TenantControlPlane",
+                "metadata",
+                Map.of("name", "acme"),
+                "spec",
+                spec)));
     }
 
     private static Object merged(Object under, Object over) {

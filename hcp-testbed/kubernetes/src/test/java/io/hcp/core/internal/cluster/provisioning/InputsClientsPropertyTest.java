@@ -2,7 +2,6 @@ package io.hcp.core.internal.cluster.provisioning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.TenantControlPlane;
@@ -16,6 +15,7 @@ import io.hcp.testbed.fake.UnderWorld;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +108,8 @@ class InputsClientsPropertyTest extends InputPods {
 
     /** Only earlier ServiceAccount issuers, and replicas that highAvailability raises, reach the written spec. */
     private void assertKeepsWrittenSpec(TenantControlPlane spec) {
-        Map<String, String> written = Documents.values(AssignedFields.writtenSpec(object(OWN)).orElseThrow());
+        Map<String, String> written =
+                Documents.values(AssignedFields.writtenSpec(object(OWN)).orElseThrow());
         Map<String, String> expected = Documents.values(spec);
         written.remove("spec.kubernetes.acceptedServiceAccountIssuers");
         if (spec.highAvailability()) {

@@ -52,7 +52,8 @@ class InputsDefaultsTest extends InputPods {
     @ParameterizedTest
     @CsvSource({"JAVA, 4Gi, 40Gi", "KUBECTL, 4Gi, 40Gi", "KUBECTL, 1Gi, 10Gi"})
     void change_memoryRequest_movesTheDefaultLimit(Client client, String request, String limit) {
-        TenantControlPlane larger = spec("controlPlane: {apiServer: {resources: {requests: {memory: " + request + "}}}}");
+        TenantControlPlane larger =
+                spec("controlPlane: {apiServer: {resources: {requests: {memory: " + request + "}}}}");
         submit(client, spec());
 
         submit(client, larger);
@@ -81,7 +82,8 @@ class InputsDefaultsTest extends InputPods {
 
         submit(client, spec(tunnel, "networkProfile: {exposure: NodePort, address: 192.0.2.77}"));
 
-        assertThat(stored().addons().konnectivityAddress()).isEqualTo(stored().networkProfile().address());
+        assertThat(stored().addons().konnectivityAddress())
+                .isEqualTo(stored().networkProfile().address());
     }
 
     /** An earlier release left the assigned limit as it was when the request changed. */
@@ -89,9 +91,13 @@ class InputsDefaultsTest extends InputPods {
     void reconcile_limitThatDidNotFollowEarlier_restartsNothing() {
         String request = "controlPlane: {apiServer: {resources: {requests: {memory: 1Gi}}}}";
         submit(Client.KUBECTL, spec(request));
-        edit(OWN, tenant -> tenant.withAnnotation(
-                AssignedFields.ANNOTATION,
-                tenant.annotation(AssignedFields.ANNOTATION).orElseThrow().replace("10240Mi", "3840Mi")));
+        edit(
+                OWN,
+                tenant -> tenant.withAnnotation(
+                        AssignedFields.ANNOTATION,
+                        tenant.annotation(AssignedFields.ANNOTATION)
+                                .orElseThrow()
+                                .replace("10240Mi", "3840Mi")));
         editStatus(tenant -> tenant.with(
                 tenant.text("status", "reconciledSpec").orElseThrow().replace("10240Mi", "3840Mi"),
                 "status",
@@ -169,7 +175,10 @@ class InputsDefaultsTest extends InputPods {
             dataStore: {etcd: {quotaBackendBytes: 4000Pi}}                       | spec.dataStore.etcd.quotaBackendBytes
             """)
     void plan_hugeQuantity_doesNotOverflowADefault(String fragment, String field) {
-        assertThat(field.isEmpty() ? plan(Client.JAVA, spec(fragment)).toString() : refusal(Client.JAVA, spec(fragment)))
+        assertThat(
+                        field.isEmpty()
+                                ? plan(Client.JAVA, spec(fragment)).toString()
+                                : refusal(Client.JAVA, spec(fragment)))
                 .contains(field)
                 .doesNotContain("QuantityInvalid");
     }

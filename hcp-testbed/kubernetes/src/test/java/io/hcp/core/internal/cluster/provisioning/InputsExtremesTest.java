@@ -52,8 +52,9 @@ class InputsExtremesTest extends InputPods {
                         .duration(extreme)
                         .build())));
 
-        assertThat(specs).allSatisfy(spec -> assertThatExceptionOfType(InvalidSpecException.class)
-                .isThrownBy(() -> plan(Client.JAVA, spec)));
+        assertThat(specs)
+                .allSatisfy(spec -> assertThatExceptionOfType(InvalidSpecException.class)
+                        .isThrownBy(() -> plan(Client.JAVA, spec)));
     }
 
     @ParameterizedTest

@@ -25,7 +25,8 @@ class InputsNetworkTest extends InputPods {
     private static final String COREDNS = "addons: {coreDNS: {enabled: true}}";
     private static final String DUAL_STACK = "networkProfile: {serviceCidrs: [10.96.0.0/16, 'fd00:96::/112']}";
     private static final String RESTRICTED = "networkProfile: {underClusterCidrs: [10.42.0.0/16]}";
-    private static final String ISSUER = "kubernetes: {authentication: {jwt: [{issuer: {url: '%s', audiences: [acme]}}]}}";
+    private static final String ISSUER =
+            "kubernetes: {authentication: {jwt: [{issuer: {url: '%s', audiences: [acme]}}]}}";
 
     private String kubeDns() {
         return world.inside()
@@ -41,7 +42,8 @@ class InputsNetworkTest extends InputPods {
     /** Input 1c. */
     @ParameterizedTest
     @Tag("remedy")
-    @ValueSource(strings = {"https://10.42.3.4:5556", "https://dex.auth.svc.cluster.local:5556", "https://dex.auth.svc"})
+    @ValueSource(
+            strings = {"https://10.42.3.4:5556", "https://dex.auth.svc.cluster.local:5556", "https://dex.auth.svc"})
     void apply_issuerThatThePolicyBlocks_isNamedInPlanAndStatus(String url) {
         TenantControlPlane spec = spec(RESTRICTED, ISSUER.formatted(url));
 
@@ -142,9 +144,11 @@ class InputsNetworkTest extends InputPods {
     void apply_annotationNamesAReservedAddress_setsNoLoadBalancerIp(String annotation) {
         world.services().balancersHave("203.0.113.%d");
 
-        submit(Client.JAVA, spec(
-                "networkProfile: {address: 203.0.113.1, serviceAnnotations: {" + annotation + ": reserved-1}}",
-                "addons: {konnectivity: {enabled: true}}"));
+        submit(
+                Client.JAVA,
+                spec(
+                        "networkProfile: {address: 203.0.113.1, serviceAnnotations: {" + annotation + ": reserved-1}}",
+                        "addons: {konnectivity: {enabled: true}}"));
 
         assertThat(object("Service acme").text("spec", "loadBalancerIP")).isEmpty();
         assertThat(object("Service acme-tunnel").annotation(annotation)).isEmpty();
@@ -190,7 +194,9 @@ class InputsNetworkTest extends InputPods {
     @ParameterizedTest
     @EnumSource
     void plan_privateKeyAsRecipient_isNotQuoted(Client client) {
-        assertThat(refusal(client, spec("lifecycle: {deletionPolicy: Snapshot, snapshotRecipient: " + KEY.identity() + "}")))
+        assertThat(refusal(
+                        client,
+                        spec("lifecycle: {deletionPolicy: Snapshot, snapshotRecipient: " + KEY.identity() + "}")))
                 .contains("this is the private key")
                 .doesNotContain(KEY.identity().substring(20));
     }

@@ -23,13 +23,14 @@ import org.junit.jupiter.api.Test;
 /** Specs with unusual values end in a plan or a typed error, and show no secret. */
 class InputsPlannerFuzzTest extends InputPods {
     private static final int SCALE = Boolean.getBoolean("hcp.full") ? 20 : 1;
-    private static final TenantControlPlane BASE = spec(
-            "addons: {coreDNS: {enabled: true}, kubeProxy: {enabled: true}, konnectivity: {enabled: true}}");
+    private static final TenantControlPlane BASE =
+            spec("addons: {coreDNS: {enabled: true}, kubeProxy: {enabled: true}, konnectivity: {enabled: true}}");
 
     private final Seeded seed = Seeds.print(InputsPlannerFuzzTest.class);
     private final SpecMutator mutator = new SpecMutator(seed);
-    private final List<TenantControlPlane> samples =
-            FieldSamples.all().stream().map(sample -> sample.change().apply(BASE)).toList();
+    private final List<TenantControlPlane> samples = FieldSamples.all().stream()
+            .map(sample -> sample.change().apply(BASE))
+            .toList();
     private final List<String> failures = new ArrayList<>();
 
     @Test
@@ -80,12 +81,16 @@ class InputsPlannerFuzzTest extends InputPods {
         } catch (HcpException e) {
             shown = String.valueOf(e.getMessage());
             boolean hasNoField = e instanceof InvalidSpecException invalid
-                    && invalid.problems().stream().anyMatch(problem -> problem.path().isEmpty());
-            if ((e.getCause() instanceof RuntimeException cause && !(cause instanceof HcpException)) || hasNoField || shown.contains("java.lang.")) {
+                    && invalid.problems().stream()
+                            .anyMatch(problem -> problem.path().isEmpty());
+            if ((e.getCause() instanceof RuntimeException cause && !(cause instanceof HcpException))
+                    || hasNoField
+                    || shown.contains("java.lang.")) {
                 failures.add(mutator + ": " + shown);
             }
         } catch (RuntimeException | StackOverflowError e) {
-            failures.add(mutator + ": " + e + " at " + List.of(e.getStackTrace()).subList(0, 5));
+            failures.add(
+                    mutator + ": " + e + " at " + List.of(e.getStackTrace()).subList(0, 5));
             return;
         }
         if (SpecMutator.showsSecret(shown)) {

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.spec.rules.network;
 
-import java.util.regex.Pattern;
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
@@ -11,6 +10,7 @@ import io.hcp.core.internal.spec.rules.Names;
 import io.hcp.core.internal.spec.rules.Rule;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Validates the addresses, DNS names and Service settings of a control plane. {@link RangeRules} validates the CIDRs.
