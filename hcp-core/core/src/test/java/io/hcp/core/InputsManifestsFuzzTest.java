@@ -60,8 +60,7 @@ class InputsManifestsFuzzTest {
             "\u0000",
             "\ud83d",
             "\ud83d\ude00",
-            "kind: List\nitems:\n",
-            " " + SpecMutator.SECRET + " ");
+            "kind: List\nitems:\n");
     private static final TenantControlPlane PLAIN = TenantControlPlane.builder()
             .name("acme")
             .kubernetesVersion("1.36.3")
@@ -104,6 +103,9 @@ class InputsManifestsFuzzTest {
         for (int edits = seed.random().nextInt(1, 4); edits > 0; edits--) {
             int start = seed.random().nextInt(text.length());
             text.replace(start, start + seed.oneOf(List.of(0, 0, 1, 20)), seed.oneOf(SYNTAX));
+        }
+        if (seed.random().nextInt(4) == 0) { // Comes last, because half of a key cannot be recognized.
+            text.insert(seed.random().nextInt(text.length()), " " + SpecMutator.SECRET + " ");
         }
         return text.toString();
     }
