@@ -1,5 +1,8 @@
 package io.hcp.testbed.platform;
 
+import io.hcp.api.model.Quantity;
+import io.hcp.api.model.ControlPlaneProfile;
+import io.hcp.api.model.ComponentProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -103,6 +106,25 @@ class UpdateTest extends BothBackends {
 
         assertThat(other.awaitReady(LIMIT).readyReplicas()).isEqualTo(5);
         assertThat(stored("acme").annotations()).containsEntry("count", "1");
+    }
+
+    @Test
+    void update_ofARequest_movesOnlyADefaultLimit() {
+        hcp.create(ACME.withControlPlane(
+                        c -> c.scheduler(s -> s.resources(r -> r.limits(amounts -> amounts.memory("9Gi"))))))
+                .awaitReady(LIMIT);
+        UnaryOperator<ComponentProfile> grow = component -> component.withResources(
+                component.resources().withRequests(component.resources().requests().withMemory(Quantity.parse("8Gi"))));
+
+        ControlPlaneProfile changed = hcp.update("acme", spec -> spec.withControlPlane(c -> c
+                                .apiServer(grow.apply(spec.controlPlane().apiServer()))
+                                .scheduler(grow.apply(spec.controlPlane().scheduler()))))
+                .awaitReady(LIMIT)
+                .spec()
+                .controlPlane();
+
+        assertThat(changed.apiServer().resources().limits().memory()).contains(Quantity.parse("80Gi"));
+        assertThat(changed.scheduler().resources().limits().memory()).contains(Quantity.parse("9Gi"));
     }
 
     @Test

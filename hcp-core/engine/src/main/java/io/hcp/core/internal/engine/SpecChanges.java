@@ -1,5 +1,6 @@
 package io.hcp.core.internal.engine;
 
+import io.hcp.core.internal.spec.DependentDefaults;
 import java.util.function.UnaryOperator;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.error.Problem;
@@ -30,7 +31,7 @@ public final class SpecChanges {
         return spec.withNamespace(Optional.empty());
     }
 
-    /** Returns a change that fails if it would rename the tenant or move it to another namespace. */
+    /** Returns a change that adjusts dependent defaults, and fails if it would rename or move the tenant. */
     public static UnaryOperator<TenantControlPlane> inPlace(
             UnaryOperator<TenantControlPlane> change, Optional<String> namespace) {
         return stored -> {
@@ -42,7 +43,7 @@ public final class SpecChanges {
                         changed.name(),
                         "keep the name " + stored.name() + "; to copy a tenant, restore its snapshot under a new name"));
             }
-            return inNamespace(changed, namespace);
+            return DependentDefaults.afterUpdate(stored, inNamespace(changed, namespace));
         };
     }
 }

@@ -6,6 +6,7 @@ import io.hcp.core.internal.blueprint.Images;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.catalog.Release;
 import io.hcp.core.internal.spec.value.NodeProxy;
+import io.hcp.core.internal.spec.value.UrlAuthority;
 import io.hcp.konnectivity.TunnelAgents;
 import io.hcp.konnectivity.TunnelServer;
 import java.net.URI;
@@ -88,7 +89,7 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
 
     private String variant(Addon addon) {
         return switch (addon) {
-            case COREDNS -> Images.coreDns(tenant, release);
+            case COREDNS -> Images.coreDns(tenant, release) + dnsService().variant();
             case KUBE_PROXY -> Images.kubeProxy(tenant);
             case METRICS_SERVER -> Images.metricsServer(tenant);
             case KONNECTIVITY ->
@@ -167,9 +168,13 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
         values.put("node-address", nodeAddress());
         values.put("node-port", String.valueOf(NodeProxy.PORT));
         values.put("node-family", nodeAddress().contains(":") ? "ipv6" : "ipv4");
-        // Remove the brackets around an IPv6 address, because they belong only in a URL.
-        values.put("server-host", server.getHost().replaceAll("[\\[\\]]", ""));
-        values.put("server-port", String.valueOf(server.getPort()));
+        values.put("server-host", UrlAuthority.of(server).host());
+        values.put("server-port", String.valueOf(UrlAuthority.of(server).port()));
+        if (addon == Addon.COREDNS) {
+            return Template.read(addon.title(), values).stream()
+                    .map(dnsService()::applyTo)
+                    .toList();
+        }
         return addon == Addon.KONNECTIVITY
                 ? Template.fill(TunnelAgents.template(revision), values).stream()
                         .map(agent()::applyTo)
@@ -183,6 +188,10 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
 
     private PodSettings pods(Addon addon) {
         return PodSettings.of(addon, tenant.addons());
+    }
+
+    private DnsService dnsService() {
+        return new DnsService(tenant.networkProfile().dnsServiceIps(), revision);
     }
 
     private AgentSettings agent() {

@@ -1,8 +1,6 @@
 package io.hcp.core.internal.cluster;
 
 import java.util.function.Function;
-import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
@@ -15,17 +13,17 @@ import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
+import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rotation.RotationPlanner;
 import io.hcp.core.internal.cluster.rotation.RotationState;
+import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
 import io.hcp.core.internal.cluster.upgrade.UpgradeObserver;
 import io.hcp.core.internal.plan.StepTitles;
-import io.hcp.core.internal.spec.SpecValidator;
-import io.hcp.core.internal.spec.rules.ClusterRules;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -42,13 +40,7 @@ record TenantPlanning(
         Adopter adopter) {
     ClusterPlan toApply(Function<Optional<TenantControlPlane>, TenantControlPlane> desired) {
         StoredTenant stored = inspected(reader.read());
-        TenantControlPlane submitted = desired.apply(stored.resource().map(TenantResource::spec));
-        List<Problem> problems = SpecValidator.problems(submitted, ClusterRules.ALL);
-        if (!problems.isEmpty() && stored.before(submitted).isEmpty()) {
-            // Report the problems in the spec as the user wrote it, before defaults are added.
-            throw new InvalidSpecException(problems);
-        }
-        return toSpec(PlanKind.APPLY, submitted, stored);
+        return toSpec(PlanKind.APPLY, desired.apply(stored.resource().map(TenantResource::spec)), stored);
     }
 
     /** Checks the datastore if the tenant has withdrawn keys, and reads the tenant again if that has corrected it. */
@@ -60,10 +52,23 @@ record TenantPlanning(
         return OpenAdoption.of(stored)
                 .map(open -> adopter.toApply(kind, submitted, open))
                 .orElseGet(() -> {
-                    TenantControlPlane spec = resolver.resolve(submitted, stored);
+                    TenantControlPlane spec = editedSpec(kind, stored)
+                            .map(written -> resolver.resolveEdited(written, submitted, stored))
+                            .orElseGet(() -> resolver.resolve(submitted, stored));
                     return provisioner.plan(kind, spec, stored, requested(kind, spec, stored));
                 });
     }
+    /** Returns the custom resource's spec without the assigned values, if a reconcile has yet to apply that spec. */
+    private Optional<TenantControlPlane> editedSpec(PlanKind kind, StoredTenant stored) {
+        return stored.resource()
+                .map(TenantResource::object)
+                .filter(merged ->
+                        kind == PlanKind.RECONCILE && resource.refusal().isEmpty())
+                .filter(merged -> !LastSpec.of(merged).equals(Optional.of(merged.object("spec"))))
+                .flatMap(merged -> resource.seen().filter(written -> written.generation() == merged.generation()))
+                .flatMap(AssignedFields::writtenSpec);
+    }
+
     /**
      * Returns the key rotation and the upgrade that the plan must continue. Only a reconcile continues a rotation; an
      * apply does not.

@@ -5,6 +5,7 @@ import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
+import io.hcp.core.internal.spec.rules.network.TunnelPortRules;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -22,6 +23,7 @@ public final class ClusterRules {
             FamilyRule::check,
             ServiceFamilyRules::check,
             FileRules::check,
+            TunnelPortRules::check,
             ClusterRules::ending,
             ClusterRules::audit,
             ClusterRules::probes,

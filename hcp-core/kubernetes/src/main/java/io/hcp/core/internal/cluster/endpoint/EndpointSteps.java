@@ -18,6 +18,7 @@ import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
 import java.time.Duration;
@@ -161,7 +162,7 @@ public record EndpointSteps(
     @CanIgnoreReturnValue
     private ServiceView apply(StepContext context, Target target) {
         try {
-            TenantControlPlane tenant = context.spec();
+            TenantRecord tenant = context.record();
             return new ServiceView(context.apply(
                     target == Target.API_SERVERS
                             ? renderer.owned().service(tenant)

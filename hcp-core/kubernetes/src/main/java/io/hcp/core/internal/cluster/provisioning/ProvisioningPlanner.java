@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.probe.QuotaSteps;
+import io.hcp.core.internal.cluster.render.BlockedIssuers;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.step.StepPlan;
@@ -127,7 +128,10 @@ public record ProvisioningPlanner(
             plan.add(readiness.awaitRollout(), "an earlier rollout did not finish");
         }
         if (!plan.isEmpty()) {
-            plan.add(readiness.awaitReady(), "of the whole control plane");
+            Optional<String> warning = new BlockedIssuers(plan.spec()).warning();
+            plan.add(
+                    readiness.awaitReady(),
+                    "of the whole control plane" + warning.map("; "::concat).orElse(""));
         }
         plan.add(dataStore.revokeLogins(), plan.reasons().toRevoke());
     }
