@@ -1,7 +1,5 @@
 package io.hcp.api;
 
-import java.util.List;
-
 /**
  * A change that a {@link TenantWatch} reports.
  *

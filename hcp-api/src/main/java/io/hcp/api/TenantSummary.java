@@ -1,12 +1,12 @@
 package io.hcp.api;
 
-import java.net.URI;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.Map;
 import io.hcp.api.model.KubernetesVersion;
+import java.net.URI;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The stored status of a tenant, as {@code kubectl get tcp} shows it. Immutable.

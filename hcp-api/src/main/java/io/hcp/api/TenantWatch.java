@@ -1,7 +1,5 @@
 package io.hcp.api;
 
-import java.util.List;
-
 /**
  * A running watch of tenants. It reports each existing tenant, and then the changes that any process makes.
  *

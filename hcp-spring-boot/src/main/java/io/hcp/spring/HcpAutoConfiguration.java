@@ -1,26 +1,26 @@
 package io.hcp.spring;
 
-import io.hcp.api.postgresql.PostgresqlConnector;
-import java.util.Optional;
-import io.hcp.core.OperatorClient;
-import org.springframework.beans.factory.ObjectProvider;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hcp.core.KubernetesBackend;
-import io.hcp.core.HostedControlPlanes;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import io.hcp.api.progress.HcpListener;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdConnector;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.context.annotation.Bean;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
+import io.hcp.api.postgresql.PostgresqlConnector;
+import io.hcp.api.progress.HcpListener;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.KubernetesBackend;
+import io.hcp.core.OperatorClient;
 import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * Provides an {@link OperatorClient} or a {@link HostedControlPlanes}, as {@link HcpProperties} says, with a health

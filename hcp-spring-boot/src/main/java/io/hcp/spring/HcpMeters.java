@@ -1,15 +1,15 @@
 package io.hcp.spring;
 
-import io.hcp.micrometer.TenantMetrics;
 import io.hcp.api.TenantSummary.Phase;
-import java.util.Optional;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.micrometer.TenantMetrics;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.Locale;
-import io.hcp.core.HostedControlPlanes;
-import io.micrometer.core.instrument.Gauge;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Registers gauge {@code hcp.tenants}, and the meters of {@link TenantMetrics} if the application runs the library. */
 final class HcpMeters implements MeterBinder, AutoCloseable {
@@ -32,8 +32,9 @@ final class HcpMeters implements MeterBinder, AutoCloseable {
                     .tag("phase", phase.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
-        library.map(hcp ->
-                        measuresUsage ? TenantMetrics.bind(hcp, registry) : TenantMetrics.bindCertificates(hcp, registry))
+        library.map(hcp -> measuresUsage
+                        ? TenantMetrics.bind(hcp, registry)
+                        : TenantMetrics.bindCertificates(hcp, registry))
                 .ifPresent(bound::add);
     }
 

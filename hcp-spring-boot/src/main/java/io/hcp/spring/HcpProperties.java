@@ -1,10 +1,10 @@
 package io.hcp.spring;
 
-import io.hcp.core.OperatorClient;
 import io.hcp.core.HostedControlPlanes;
-import org.springframework.boot.context.properties.bind.DefaultValue;
-import org.springframework.boot.context.properties.ConfigurationProperties;
+import io.hcp.core.OperatorClient;
 import java.util.List;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
  * The properties below {@code hcp}.

@@ -1,15 +1,15 @@
 package io.hcp.spring;
 
-import java.util.TreeMap;
 import io.hcp.api.TenantSummary;
-import java.util.function.Supplier;
 import io.hcp.api.TenantSummary.Phase;
-import java.util.Optional;
-import java.util.Map;
 import io.hcp.api.error.HcpException;
 import java.time.Duration;
-import java.util.stream.Collectors;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Counts tenants by phase. Thread-safe. */
 final class TenantCounts {

@@ -1,36 +1,38 @@
 package io.hcp.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.hcp.api.model.TenantControlPlane;
-import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.health.contributor.Status;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.TenantSummary.Phase;
-import java.nio.file.Path;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.OperatorClient;
+import io.hcp.spring.test.AutoConfigureFakeCluster;
+import io.hcp.testbed.fake.FakeCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.Map;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hcp.core.HostedControlPlanes;
-import org.springframework.boot.health.contributor.HealthIndicator;
-import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.test.context.FilteredClassLoader;
-import io.hcp.testbed.fake.FakeCluster;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
 import java.time.Duration;
-import org.springframework.context.annotation.Configuration;
-import io.hcp.spring.test.AutoConfigureFakeCluster;
-import org.springframework.boot.autoconfigure.AutoConfigurations;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.junit.jupiter.api.condition.OS;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import java.util.List;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Configuration;
 
 class HcpAutoConfigurationTest {
     private static final Duration LIMIT = Duration.ofMinutes(30);
-    private static final TenantControlPlane ACME =
-            TenantControlPlane.builder().name("acme").kubernetesVersion("1.36.3").build();
+    private static final TenantControlPlane ACME = TenantControlPlane.builder()
+            .name("acme")
+            .kubernetesVersion("1.36.3")
+            .build();
 
     private final ApplicationContextRunner application =
             new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(HcpAutoConfiguration.class));
@@ -52,14 +54,24 @@ class HcpAutoConfigurationTest {
     void healthAndMeters_countTenants_andReportAnOutage() {
         onFake.withPropertyValues("hcp.namespaces=a,b").run(context -> {
             assertThat(context).doesNotHaveBean(KubernetesClient.class);
-            context.getBean(OperatorClient.class).create(ACME.withNamespace("b")).awaitReady(LIMIT);
+            context.getBean(OperatorClient.class)
+                    .create(ACME.withNamespace("b"))
+                    .awaitReady(LIMIT);
             MeterRegistry registry = new SimpleMeterRegistry();
             context.getBean(MeterBinder.class).bindTo(registry);
             HealthIndicator health = context.getBean(HealthIndicator.class);
 
-            assertThat(registry.get("hcp.tenants").tag("phase", "ready").gauge().value()).isEqualTo(1);
-            assertThat(registry.get("hcp.tenants").tag("phase", "failed").gauge().value()).isZero();
-            assertThat(health.health()).isEqualTo(Health.up().withDetail("tenants", Map.of(Phase.READY, 1L)).build());
+            assertThat(registry.get("hcp.tenants").tag("phase", "ready").gauge().value())
+                    .isEqualTo(1);
+            assertThat(registry.get("hcp.tenants")
+                            .tag("phase", "failed")
+                            .gauge()
+                            .value())
+                    .isZero();
+            assertThat(health.health())
+                    .isEqualTo(Health.up()
+                            .withDetail("tenants", Map.of(Phase.READY, 1L))
+                            .build());
 
             context.getBean(FakeCluster.class).setApiAvailable(false);
             assertThat(health.health()).extracting(Health::getStatus).isEqualTo(Status.DOWN);

@@ -1,10 +1,9 @@
 package io.hcp.api.client;
 
-import java.util.Optional;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.HcpException;
 import java.time.Duration;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.List;
+import java.util.Optional;
 
 /** A {@code TenantOperation} or {@code TenantSnapshot} that the operator executes. Thread-safe. */
 public interface SubmittedOperation {

@@ -1,7 +1,6 @@
 package io.hcp.api.client;
 
 import java.time.Instant;
-import java.util.List;
 
 /**
  * A kubeconfig or join token that expires and can be revoked.

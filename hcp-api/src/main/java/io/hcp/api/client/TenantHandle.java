@@ -1,18 +1,18 @@
 package io.hcp.api.client;
 
-import io.hcp.api.model.Upgrade;
-import java.util.function.UnaryOperator;
-import io.hcp.api.TenantSummary;
-import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.model.Rotation;
-import java.util.Map;
-import io.hcp.api.JoinToken;
-import io.hcp.api.error.InvalidSpecException;
-import java.time.Instant;
-import io.hcp.api.error.HcpException;
-import java.time.Duration;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.JoinToken;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.Rotation;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.Upgrade;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * One tenant, as an {@code OperatorClient} sees it. Every method reads or writes custom resources, and the operator does

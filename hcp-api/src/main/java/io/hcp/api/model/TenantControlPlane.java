@@ -1,9 +1,9 @@
 package io.hcp.api.model;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.InvalidSpecException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.immutables.value.Value;

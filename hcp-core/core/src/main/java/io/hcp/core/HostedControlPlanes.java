@@ -1,21 +1,17 @@
 package io.hcp.core;
 
-import io.hcp.core.internal.engine.Updates;
-import java.util.function.UnaryOperator;
-import io.hcp.api.TenantWatch;
-import io.hcp.api.TenantSummary;
-import io.hcp.core.internal.engine.TenantQueries;
-import io.hcp.api.TenantEvent;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.Backend;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.Installation;
 import io.hcp.api.Operation;
 import io.hcp.api.SharedDataStore;
+import io.hcp.api.TenantEvent;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.TenantWatch;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
-import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.progress.HcpListener;
@@ -24,6 +20,8 @@ import io.hcp.api.usage.FleetUsage;
 import io.hcp.api.usage.UsageMeter;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.engine.EngineBackend;
+import io.hcp.core.internal.engine.TenantQueries;
+import io.hcp.core.internal.engine.Updates;
 import io.hcp.core.internal.progress.ListenerDispatch;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
  * Creates, updates and deletes hosted Kubernetes control planes, one for each tenant.
@@ -61,7 +60,8 @@ public final class HostedControlPlanes implements AutoCloseable {
     private HostedControlPlanes(Engine engine) {
         this.engine = engine;
         this.maintenance = new Maintenance(engine);
-        this.queries = new TenantQueries(List.of(engine.backend().directory()), engine.backend().time());
+        this.queries = new TenantQueries(
+                List.of(engine.backend().directory()), engine.backend().time());
     }
 
     /** Opens the local backend with the defaults of {@link LocalOptions}. See {@link #local(Consumer)}. */

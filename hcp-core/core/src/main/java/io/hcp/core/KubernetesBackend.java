@@ -13,7 +13,6 @@ import io.hcp.core.internal.cluster.fabric.FabricCluster;
 import io.hcp.core.internal.cluster.fabric.FabricInstallationObjects;
 import io.hcp.core.internal.cluster.install.Installer;
 import io.hcp.core.internal.datastore.Connectors;
-import io.hcp.core.internal.engine.EngineBackend;
 import io.hcp.core.internal.time.Time;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.hcp.core;
 
-import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.api.model.KubernetesVersion;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
 import java.util.List;
 
 /** The Kubernetes versions that tenants can run, for example for an order form. */

@@ -1,25 +1,25 @@
 package io.hcp.core;
 
-import io.hcp.api.TenantWatch;
-import io.hcp.api.TenantSummary;
-import io.hcp.core.internal.engine.TenantQueries;
-import io.hcp.api.client.TenantHandle;
-import io.hcp.api.TenantEvent;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.stream.Stream;
-import io.hcp.core.internal.spec.SpecValidator;
-import io.hcp.api.error.Problem;
-import java.util.Optional;
-import io.hcp.core.internal.cluster.client.NamespaceClient;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.error.HcpException;
-import io.hcp.api.error.ErrorKind;
-import java.util.function.Consumer;
-import io.hcp.core.internal.spec.rules.ClusterRules;
-import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.api.Backend;
+import io.hcp.api.TenantEvent;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.TenantWatch;
+import io.hcp.api.client.TenantHandle;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.ClusterBackend;
+import io.hcp.core.internal.cluster.client.NamespaceClient;
+import io.hcp.core.internal.engine.TenantQueries;
+import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.rules.ClusterRules;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Manages tenants through the operator, in one or more namespaces, without access to their keys. Use it in a web
@@ -44,7 +44,8 @@ public final class OperatorClient implements AutoCloseable {
     private OperatorClient(List<ClusterBackend> backends) {
         this.backends = backends;
         this.queries = new TenantQueries(
-                backends.stream().map(ClusterBackend::directory).toList(), backends.get(0).time());
+                backends.stream().map(ClusterBackend::directory).toList(),
+                backends.get(0).time());
     }
 
     /**
@@ -58,7 +59,10 @@ public final class OperatorClient implements AutoCloseable {
         return on(
                 namespaces.length == 0
                         ? List.of(backend)
-                        : Stream.of(namespaces).distinct().map(backend::inNamespace).toList());
+                        : Stream.of(namespaces)
+                                .distinct()
+                                .map(backend::inNamespace)
+                                .toList());
     }
 
     /**
@@ -68,7 +72,8 @@ public final class OperatorClient implements AutoCloseable {
      */
     public static OperatorClient on(List<? extends Backend> backends) {
         if (backends.isEmpty()
-                || !backends.stream().allMatch(any -> any instanceof KubernetesBackend || any instanceof ClusterBackend)) {
+                || !backends.stream()
+                        .allMatch(any -> any instanceof KubernetesBackend || any instanceof ClusterBackend)) {
             throw new IllegalArgumentException("pass one or more Kubernetes backends, instead of " + backends);
         }
         return new OperatorClient(backends.stream()
@@ -97,7 +102,8 @@ public final class OperatorClient implements AutoCloseable {
         SpecValidator.checkNamed(spec, ClusterRules.ALL);
         NamespaceClient target = in(spec.namespace().orElse(namespaces().get(0)));
         clients()
-                .filter(other -> !other.equals(target) && other.find(spec.name()).isPresent())
+                .filter(other ->
+                        !other.equals(target) && other.find(spec.name()).isPresent())
                 .forEach(other -> {
                     throw other.taken(spec.name());
                 });
@@ -122,12 +128,15 @@ public final class OperatorClient implements AutoCloseable {
      */
     public Optional<TenantHandle> get(String name) {
         SpecValidator.checkName(name);
-        List<TenantHandle> found = clients().flatMap(client -> client.find(name).stream()).toList();
+        List<TenantHandle> found =
+                clients().flatMap(client -> client.find(name).stream()).toList();
         if (found.size() > 1) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "several namespaces have a tenant \"%s\": %s"
-                            .formatted(name, found.stream().map(TenantHandle::namespace).toList()),
+                            .formatted(
+                                    name,
+                                    found.stream().map(TenantHandle::namespace).toList()),
                     "call get(namespace, name)");
         }
         return found.stream().findFirst();

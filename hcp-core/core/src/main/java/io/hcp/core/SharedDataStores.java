@@ -1,14 +1,14 @@
 package io.hcp.core;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.SharedDataStore;
-import java.util.Optional;
-import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.DataStore;
 import io.hcp.api.model.DataStoreProfile;
 import io.hcp.core.internal.engine.DataStoreBackend;
-import io.hcp.api.model.DataStore;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Registers, finds and unregisters the datastores that tenants share. Thread-safe.

@@ -1,9 +1,9 @@
 package io.hcp.core;
 
-import io.hcp.api.error.ErrorKind;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.TenantSnapshot;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.core.internal.gateway.SnapshotShelf;

@@ -1,12 +1,12 @@
 package io.hcp.core;
 
-import io.hcp.api.TenantSnapshot;
-import java.time.Duration;
 import io.hcp.api.ControlPlane;
+import io.hcp.api.TenantSnapshot;
 import io.hcp.core.internal.gateway.SnapshotShelf;
 import io.hcp.core.internal.gateway.SnapshotShelf.Written;
 import io.hcp.core.internal.snapshotstore.SnapshotName;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

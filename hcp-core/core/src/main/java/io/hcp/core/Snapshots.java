@@ -1,15 +1,15 @@
 package io.hcp.core;
 
-import io.hcp.api.TenantSnapshot;
-import io.hcp.core.internal.spec.SpecValidator;
-import io.hcp.core.internal.snapshotstore.SnapshotName;
-import java.util.Optional;
-import io.hcp.api.error.HcpException;
-import java.time.Duration;
-import io.hcp.api.ControlPlane;
-import java.util.Comparator;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.ControlPlane;
+import io.hcp.api.TenantSnapshot;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.snapshotstore.SnapshotName;
+import io.hcp.core.internal.spec.SpecValidator;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Takes, lists, verifies and restores the snapshots in one directory or bucket. Snapshots are identified by their file
@@ -39,7 +39,9 @@ public final class Snapshots {
      */
     @CanIgnoreReturnValue
     public String take(String tenant, String recipient) {
-        return new LibraryRequestHandler(hcp, Optional.of(storage)).snapshot(tenant, recipient).file();
+        return new LibraryRequestHandler(hcp, Optional.of(storage))
+                .snapshot(tenant, recipient)
+                .file();
     }
 
     /** Returns the names of the snapshots of all tenants that have had this name, oldest first. */

@@ -65,7 +65,7 @@ public final class Upgrades {
     }
 
     /**
-     * Returns the plan that {@link #start} would execute. Changes nothing. 
+     * Returns the plan that {@link #start} would execute. Changes nothing.
      * {@link HostedControlPlanes#apply(Plan)} starts the upgrade unless the plan is stale.
      *
      * <p>{@link Plan#obstacles()} lists the preflight checks that failed. Image availability and cluster capacity are

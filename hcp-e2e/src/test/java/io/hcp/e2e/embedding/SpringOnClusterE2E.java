@@ -1,37 +1,38 @@
 package io.hcp.e2e.embedding;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.net.URI;
-import org.junit.jupiter.api.Test;
-import io.hcp.api.client.TenantHandle;
-import org.junit.jupiter.api.io.TempDir;
-import io.hcp.api.client.SubmittedOperation;
-import java.util.stream.Stream;
-import io.hcp.core.SnapshotKey;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import io.hcp.e2e.support.operator.OperatorCluster;
-import io.hcp.core.OperatorClient;
-import java.util.regex.Matcher;
-import java.util.Map;
+import static org.awaitility.Awaitility.await;
+
+import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hcp.e2e.support.operator.InstalledOperator;
-import java.io.IOException;
-import java.nio.file.Files;
-import io.hcp.e2e.runner.Figure;
-import io.hcp.e2e.runner.EndToEnd;
-import java.time.Duration;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.LocalPortForward;
+import io.hcp.api.client.SubmittedOperation;
+import io.hcp.api.client.TenantHandle;
+import io.hcp.core.OperatorClient;
+import io.hcp.core.SnapshotKey;
 import io.hcp.e2e.runner.Checkout;
-import java.util.ArrayList;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.operator.InstalledOperator;
+import io.hcp.e2e.support.operator.OperatorCluster;
 import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.Programs;
-import org.junit.jupiter.api.TestReporter;
+import java.io.IOException;
 import java.net.InetAddress;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
-import io.fabric8.kubernetes.client.Config;
-import io.fabric8.kubernetes.client.LocalPortForward;
-import static org.awaitility.Awaitility.await;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the Spring Boot example as its README says: as a pod beside the operator, without access to Secrets. */
 @EndToEnd(
@@ -79,8 +80,10 @@ class SpringOnClusterE2E {
     }
 
     private static String testSeconds(Path project) throws IOException {
-        String report = Files.readString(project.resolve("target/surefire-reports/com.example.tenants.TenantsTest.txt"));
-        Matcher elapsed = Pattern.compile("Failures: 0, Errors: 0, Skipped: 0, Time elapsed: (\\d+)").matcher(report);
+        String report =
+                Files.readString(project.resolve("target/surefire-reports/com.example.tenants.TenantsTest.txt"));
+        Matcher elapsed = Pattern.compile("Failures: 0, Errors: 0, Skipped: 0, Time elapsed: (\\d+)")
+                .matcher(report);
         assertThat(elapsed.find()).as(report).isTrue();
         return elapsed.group(1);
     }
@@ -151,19 +154,26 @@ class SpringOnClusterE2E {
 
         Config restricted = Config.fromKubeconfig(operator.cluster().kubeconfig());
         restricted.setImpersonateUsername(AS_PAGE.substring(AS_PAGE.indexOf('=') + 1));
-        try (KubernetesClient client = new KubernetesClientBuilder().withConfig(restricted).build();
+        try (KubernetesClient client =
+                        new KubernetesClientBuilder().withConfig(restricted).build();
                 OperatorClient page = OperatorClient.using(client, InstalledOperator.NAMESPACE)) {
             TenantHandle acme = page.get("acme").orElseThrow();
             assertThat(acme.joinToken(Duration.ofMinutes(5)).value().command()).startsWith("kubeadm join ");
-            assertThat(acme.snapshot(SnapshotKey.generate().recipient()).await(LIMIT).type())
+            assertThat(acme.snapshot(SnapshotKey.generate().recipient())
+                            .await(LIMIT)
+                            .type())
                     .isEqualTo(SubmittedOperation.Type.SNAPSHOT);
-            assertThat(acme.update(spec -> spec.withControlPlane(c -> c.replicas(1))).awaitReady(LIMIT).replicas())
+            assertThat(acme.update(spec -> spec.withControlPlane(c -> c.replicas(1)))
+                            .awaitReady(LIMIT)
+                            .replicas())
                     .isEqualTo(1);
             acme.credentials().keySet().forEach(acme::revoke);
         }
         awaitText(browser, "1 of 1 replicas are ready");
         await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(operator.terminal().attempt(inTenant + "get --raw /api").output())
+                .untilAsserted(() -> assertThat(operator.terminal()
+                                .attempt(inTenant + "get --raw /api")
+                                .output())
                         .contains("Unauthorized"));
     }
 
@@ -173,7 +183,8 @@ class SpringOnClusterE2E {
         browser.screenshot(SCREENSHOTS.resolve("4-delete.png"));
         browser.click("button.danger");
         awaitText(browser, "There are none yet");
-        assertThat(operator.run("kubectl -n tenants get tenantcontrolplanes -o name")).isBlank();
+        assertThat(operator.run("kubectl -n tenants get tenantcontrolplanes -o name"))
+                .isBlank();
     }
 
     private static void awaitText(Browser browser, String expected) {
@@ -188,7 +199,8 @@ class SpringOnClusterE2E {
 
     private static void run(Object... command) {
         List<String> words = Stream.of(command).map(Object::toString).toList();
-        String unused = CommandLine.run(Duration.ofMinutes(20), Map.of("JAVA_HOME", System.getProperty("java.home")), words)
+        String unused = CommandLine.run(
+                        Duration.ofMinutes(20), Map.of("JAVA_HOME", System.getProperty("java.home")), words)
                 .orThrow();
     }
 }

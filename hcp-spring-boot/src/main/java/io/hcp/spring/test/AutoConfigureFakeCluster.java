@@ -1,13 +1,12 @@
 package io.hcp.spring.test;
 
-import java.lang.annotation.Target;
-import java.lang.annotation.RetentionPolicy;
-import java.lang.annotation.Retention;
-import java.lang.annotation.Inherited;
-import org.springframework.context.annotation.Import;
 import io.hcp.testbed.fake.FakeCluster;
 import java.lang.annotation.ElementType;
-import java.util.List;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.springframework.context.annotation.Import;
 
 /**
  * Runs a test against a {@link FakeCluster} with the namespaces of {@code hcp.namespaces}. The cluster is a bean, so a

@@ -1,10 +1,9 @@
 package io.hcp.spring.test;
 
-import io.hcp.spring.HcpProperties;
 import io.hcp.spring.HcpBackends;
+import io.hcp.spring.HcpProperties;
 import io.hcp.testbed.fake.FakeCluster;
 import org.springframework.context.annotation.Bean;
-import java.util.List;
 
 /** Replaces the backends with simulated ones. It is no component, so that scanning never finds it. */
 class FakeClusterConfiguration {

@@ -1,7 +1,7 @@
 package io.hcp.testbed.bucket;
 
-import io.hcp.testbed.fake.FakeBucket;
 import io.hcp.api.bucket.Bucket;
+import io.hcp.testbed.fake.FakeBucket;
 
 class FakeBucketTest implements BucketContract {
     @Override

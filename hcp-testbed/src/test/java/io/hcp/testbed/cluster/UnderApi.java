@@ -1,12 +1,11 @@
 package io.hcp.testbed.cluster;
 
-import java.util.Objects;
-import io.hcp.api.ControlPlane;
-import io.hcp.api.model.Component;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.hcp.api.ControlPlane;
 import io.hcp.api.model.AuditPolicy;
+import io.hcp.api.model.Component;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.LocalOptions;
@@ -23,6 +22,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** A local control plane without nodes that serves as the under cluster. */
@@ -130,10 +130,10 @@ public final class UnderApi implements AutoCloseable {
     /** Kills kube-apiserver, and returns once it has been restarted and is ready. */
     public void restartApiServer() {
         ControlPlane under = hcp.get("under").orElseThrow();
-        ProcessHandle server = ProcessHandle.of(Objects.requireNonNull(
-                                under.status().components().get(Component.KUBE_APISERVER))
-                        .pid()
-                        .orElseThrow())
+        ProcessHandle server = ProcessHandle.of(
+                        Objects.requireNonNull(under.status().components().get(Component.KUBE_APISERVER))
+                                .pid()
+                                .orElseThrow())
                 .orElseThrow();
         server.destroyForcibly();
         ProcessHandle unused = server.onExit().join();

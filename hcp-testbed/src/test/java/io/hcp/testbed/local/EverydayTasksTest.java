@@ -1,23 +1,23 @@
 package io.hcp.testbed.local;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.hcp.api.TenantSummary;
+import io.hcp.api.model.DataStore;
+import io.hcp.core.OperatorClient;
+import io.hcp.core.SnapshotDirectory;
+import io.hcp.testbed.fake.FakeCluster;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.hcp.api.TenantSummary;
-import org.junit.jupiter.api.io.TempDir;
-import io.hcp.core.SnapshotDirectory;
 import java.util.regex.Pattern;
-import io.hcp.core.OperatorClient;
-import java.io.IOException;
-import java.nio.file.Files;
-import io.hcp.testbed.fake.FakeCluster;
-import io.hcp.api.model.DataStore;
 import java.util.stream.Collectors;
-import java.net.URLClassLoader;
-import java.net.URL;
-import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Compiles the examples of the guide "Everyday tasks", and runs them in order on a simulated cluster. */
 class EverydayTasksTest {
@@ -75,11 +75,12 @@ class EverydayTasksTest {
                                 "OperatorClient.using(client, \"tenants\", \"more-tenants\")",
                                 "OperatorClient.on(cluster.backends())"))
                 .collect(Collectors.joining("}\n{\n", "{\n", "}\n"));
-        assertThat(Compilation.messages("Tasks", PROGRAM.formatted(examples), classes)).isEmpty();
+        assertThat(Compilation.messages("Tasks", PROGRAM.formatted(examples), classes))
+                .isEmpty();
 
         try (FakeCluster cluster = FakeCluster.start("tenants", "more-tenants");
-                URLClassLoader loader =
-                        new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+                URLClassLoader loader = new URLClassLoader(
+                        new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
                 OperatorClient client = OperatorClient.on(cluster.backends())) {
             DataStore store = cluster.namespace("tenants").addSharedEtcd("shared");
 
@@ -88,7 +89,10 @@ class EverydayTasksTest {
                     .invoke(null, cluster, snapshots, blocks("yaml").get(0), store);
 
             assertThat(client.summaries(""))
-                    .extracting(TenantSummary::name, tenant -> tenant.version().orElseThrow().toString(), TenantSummary::readyReplicas)
+                    .extracting(
+                            TenantSummary::name,
+                            tenant -> tenant.version().orElseThrow().toString(),
+                            TenantSummary::readyReplicas)
                     .containsExactly(tuple("globex", "1.36.3", 2), tuple("acme", "1.37.2", 3));
             assertThat(SnapshotDirectory.at(snapshots).list("acme")).hasSize(1);
         }

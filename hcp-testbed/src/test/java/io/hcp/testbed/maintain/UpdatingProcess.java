@@ -1,23 +1,23 @@
 package io.hcp.testbed.maintain;
 
-import java.util.function.UnaryOperator;
-import io.hcp.api.model.TenantControlPlane;
-import java.nio.file.Path;
-import java.util.Map;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import java.util.stream.IntStream;
-import io.hcp.core.HostedControlPlanes;
-import io.hcp.api.error.HcpException;
-import java.util.HashMap;
-import java.util.concurrent.Future;
-import java.nio.file.Files;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import io.hcp.api.error.ErrorKind;
-import java.util.Collections;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A process whose threads each increment another field of one tenant. The arguments are a kubeconfig file and the tenant. */
 final class UpdatingProcess {
@@ -27,7 +27,8 @@ final class UpdatingProcess {
 
     public static void main(String[] arguments) throws Exception {
         Config config = Config.fromKubeconfig(Files.readString(Path.of(arguments[0])));
-        try (KubernetesClient client = new KubernetesClientBuilder().withConfig(config).build();
+        try (KubernetesClient client =
+                        new KubernetesClientBuilder().withConfig(config).build();
                 HostedControlPlanes hcp = MaintainingProcess.library(client, client, StandInCluster.NAMESPACE)) {
             System.out.println("started");
             increment(hcp, arguments[1], "second");
@@ -44,8 +45,8 @@ final class UpdatingProcess {
                 spec -> spec.withAnnotations(incremented(spec.annotations(), key)),
                 spec -> spec.withNetworkProfile(network -> network.addCertSan(
                         key + spec.networkProfile().certSans().size() + ".example.com")),
-                spec -> spec.withNetworkProfile(network ->
-                        network.serviceAnnotations(incremented(spec.networkProfile().serviceAnnotations(), key))));
+                spec -> spec.withNetworkProfile(network -> network.serviceAnnotations(
+                        incremented(spec.networkProfile().serviceAnnotations(), key))));
         inThreads(changes.stream()
                 .<Runnable>map(change -> () -> IntStream.range(0, INCREMENTS).forEach(i -> hcp.update(tenant, change)))
                 .toList());
@@ -80,7 +81,8 @@ final class UpdatingProcess {
     private static void inThreads(List<Runnable> tasks) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(tasks.size());
         try {
-            for (Future<Object> task : threads.invokeAll(tasks.stream().map(Executors::callable).toList())) {
+            for (Future<Object> task :
+                    threads.invokeAll(tasks.stream().map(Executors::callable).toList())) {
                 task.get();
             }
         } finally {

@@ -1,10 +1,9 @@
 package io.hcp.testbed.platform;
 
-import io.hcp.testbed.fake.InMemoryControlPlanes;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.testbed.fake.FakeWorld;
+import io.hcp.testbed.fake.InMemoryControlPlanes;
 import org.junit.jupiter.api.AfterEach;
-import java.util.List;
 
 /** Runs each test of a class on the simulated Kubernetes backend and on the simulated local backend. */
 abstract class BothBackends extends OnFakeCluster {

@@ -1,25 +1,25 @@
 package io.hcp.testbed.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.hcp.api.model.Upgrade;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.hcp.core.SnapshotKey;
-import io.hcp.core.SnapshotDirectory;
-import io.hcp.core.SnapshotBucket;
+
 import io.hcp.api.RotationStatus;
-import io.hcp.api.model.Rotation;
-import io.hcp.api.model.RotatedKey;
-import io.hcp.api.plan.Plan;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.RotatedKey;
+import io.hcp.api.model.Rotation;
+import io.hcp.api.model.Upgrade;
+import io.hcp.api.plan.Plan;
+import io.hcp.core.SnapshotBucket;
+import io.hcp.core.SnapshotDirectory;
+import io.hcp.core.SnapshotKey;
+import io.hcp.core.Snapshots;
 import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.fake.FakeBucket;
-import io.hcp.api.error.ErrorKind;
-import io.hcp.core.Snapshots;
-import java.util.List;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryPointsTest extends OnFakeCluster {
     private static final SnapshotKey KEY = SnapshotKey.generate();
@@ -38,7 +38,12 @@ class EntryPointsTest extends OnFakeCluster {
 
         assertThat(snapshots.list("acme")).containsExactly(first, second);
         assertThat(snapshots.verify(first, KEY.identity()).tenant()).isEqualTo("acme");
-        assertThat(snapshots.restore("acme", first, KEY.identity()).awaitReady(LIMIT).status().ready()).isTrue();
+        assertThat(snapshots
+                        .restore("acme", first, KEY.identity())
+                        .awaitReady(LIMIT)
+                        .status()
+                        .ready())
+                .isTrue();
         snapshots.delete(first);
         assertThat(snapshots.list("acme")).containsExactly(second);
         assertFails(ErrorKind.NOT_FOUND, first, () -> snapshots.verify(first, KEY.identity()));

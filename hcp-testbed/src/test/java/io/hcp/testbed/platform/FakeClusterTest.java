@@ -1,18 +1,18 @@
 package io.hcp.testbed.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import io.hcp.api.model.Upgrade;
-import org.junit.jupiter.api.Test;
-import io.hcp.api.TenantSummary;
-import io.hcp.api.client.TenantHandle;
-import io.hcp.api.client.TenantCredential;
-import io.hcp.core.SnapshotKey;
-import io.hcp.api.model.KubernetesVersion;
+
 import io.hcp.api.Installation;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.client.TenantCredential;
+import io.hcp.api.client.TenantHandle;
 import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
 import io.hcp.api.model.DeletionPolicy;
-import java.util.List;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.Upgrade;
+import io.hcp.core.SnapshotKey;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
 
 class FakeClusterTest extends OnFakeCluster {
     private static final SnapshotKey KEY = SnapshotKey.generate();
@@ -25,7 +25,9 @@ class FakeClusterTest extends OnFakeCluster {
                 .awaitReady(LIMIT);
 
         assertThat(hcp.summaries("")).extracting(TenantSummary::readyReplicas).containsExactly(3);
-        assertThat(hcp.sharedDataStores().list()).extracting(store -> store.spec().name()).containsExactly("shared");
+        assertThat(hcp.sharedDataStores().list())
+                .extracting(store -> store.spec().name())
+                .containsExactly("shared");
     }
 
     @Test
@@ -36,7 +38,8 @@ class FakeClusterTest extends OnFakeCluster {
 
     @Test
     void finalSnapshot_ofADeletionByTheLibrary_isTakenByTheOperator() {
-        hcp.create(ACME.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.SNAPSHOT).snapshotRecipient(KEY.recipient())))
+        hcp.create(ACME.withLifecycle(
+                        l -> l.deletionPolicy(DeletionPolicy.SNAPSHOT).snapshotRecipient(KEY.recipient())))
                 .awaitReady(LIMIT);
 
         hcp.delete("acme").await(LIMIT);
@@ -57,7 +60,8 @@ class FakeClusterTest extends OnFakeCluster {
     void stoppedOperator_leavesTenantsPendingUntilItStarts() {
         cluster.stopOperator();
         TenantHandle acme = client.create(ACME);
-        assertFails(ErrorKind.TIMEOUT, "operator manages namespace tenants", () -> acme.awaitReady(Duration.ofMinutes(5)));
+        assertFails(
+                ErrorKind.TIMEOUT, "operator manages namespace tenants", () -> acme.awaitReady(Duration.ofMinutes(5)));
         assertThat(acme.summary().phase()).isEqualTo(TenantSummary.Phase.PENDING);
 
         cluster.startOperator();
@@ -70,7 +74,10 @@ class FakeClusterTest extends OnFakeCluster {
         acme.awaitReady(LIMIT);
         tenants.failImagePulls(image -> image.contains("1.36.3"));
 
-        assertFails(ErrorKind.BLOCKED, "1.36.3", () -> acme.upgrade(Upgrade.to("1.36.3")).await(Duration.ofDays(1)));
+        assertFails(
+                ErrorKind.BLOCKED,
+                "1.36.3",
+                () -> acme.upgrade(Upgrade.to("1.36.3")).await(Duration.ofDays(1)));
         assertThat(acme.summary().version()).contains(KubernetesVersion.parse("1.35.4"));
     }
 

@@ -1,27 +1,27 @@
 package io.hcp.testbed.platform;
 
-import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.hcp.api.TenantSummary;
-import io.hcp.api.model.TenantControlPlane;
-import org.junit.jupiter.api.io.TempDir;
-import io.hcp.core.SnapshotKey;
-import io.hcp.core.SnapshotDirectory;
-import io.hcp.core.SnapshotBucket;
-import io.hcp.api.plan.Plan;
-import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Map;
-import io.hcp.core.Manifests;
-import io.hcp.core.HostedControlPlanes;
-import io.hcp.api.plan.FieldChange;
-import io.hcp.testbed.fake.FakeCluster;
-import io.hcp.testbed.fake.FakeBucket;
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.FieldChange;
+import io.hcp.api.plan.Plan;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.Manifests;
+import io.hcp.core.SnapshotBucket;
+import io.hcp.core.SnapshotDirectory;
+import io.hcp.core.SnapshotKey;
 import io.hcp.core.Snapshots;
+import io.hcp.testbed.fake.FakeBucket;
+import io.hcp.testbed.fake.FakeCluster;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import java.util.List;
 
 class MetadataTest extends BothBackends {
     private static final SnapshotKey KEY = SnapshotKey.generate();
@@ -115,12 +115,16 @@ class MetadataTest extends BothBackends {
         assertFails(ErrorKind.INVALID_SPEC, "metadata.namespace is \"other\"", () -> hcp.plan(foreign));
         assertFails(ErrorKind.INVALID_SPEC, "metadata.namespace", () -> hcp.apply(foreign));
         assertFails(ErrorKind.INVALID_SPEC, "metadata.namespace", () -> hcp.create(foreign));
-        assertFails(ErrorKind.INVALID_SPEC, "metadata.namespace", () -> hcp.adoptions().plan(foreign));
+        assertFails(
+                ErrorKind.INVALID_SPEC,
+                "metadata.namespace",
+                () -> hcp.adoptions().plan(foreign));
         assertThat(hcp.list()).isEmpty();
 
         hcp.apply(foreign.withNamespace("tenants")).awaitReady(LIMIT);
         assertThat(hcp.plan(foreign.withNamespace("tenants")).isEmpty()).isTrue();
-        assertThat(on(On.LOCAL).apply(foreign).awaitReady(LIMIT).spec().namespace()).isEmpty();
+        assertThat(on(On.LOCAL).apply(foreign).awaitReady(LIMIT).spec().namespace())
+                .isEmpty();
     }
 
     @ParameterizedTest

@@ -1,18 +1,18 @@
 package io.hcp.testbed.platform;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.OperatorClient;
-import io.hcp.core.HostedControlPlanes;
-import io.hcp.api.error.HcpException;
-import io.hcp.testbed.fake.FakeNamespace;
-import io.hcp.testbed.fake.FakeCluster;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.OperatorClient;
+import io.hcp.testbed.fake.FakeCluster;
+import io.hcp.testbed.fake.FakeNamespace;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 
 /** Base class for tests that use only what the manual shows: a {@link FakeCluster}, the library and a client. */
 abstract class OnFakeCluster {
@@ -25,12 +25,17 @@ abstract class OnFakeCluster {
     final OperatorClient client = OperatorClient.on(cluster.backends());
 
     static TenantControlPlane tenant(String name) {
-        return TenantControlPlane.builder().name(name).kubernetesVersion("1.35.4").build();
+        return TenantControlPlane.builder()
+                .name(name)
+                .kubernetesVersion("1.35.4")
+                .build();
     }
 
     static void assertFails(ErrorKind kind, String message, ThrowingCallable call) {
         assertThatThrownBy(call)
-                .isInstanceOfSatisfying(HcpException.class, e -> assertThat(e.kind()).as("%s", e).isEqualTo(kind))
+                .isInstanceOfSatisfying(
+                        HcpException.class,
+                        e -> assertThat(e.kind()).as("%s", e).isEqualTo(kind))
                 .hasMessageContaining(message);
     }
 

@@ -1,30 +1,30 @@
 package io.hcp.testbed.platform;
 
-import static org.assertj.core.api.Assertions.tuple;
-import static org.assertj.core.api.Assertions.entry;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.hcp.api.model.Upgrade;
-import java.net.URI;
-import org.junit.jupiter.api.Test;
-import io.hcp.api.TenantSummary;
-import io.hcp.api.client.TenantHandle;
-import io.hcp.api.client.TenantCredential;
-import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.client.SubmittedOperation;
-import io.hcp.core.SnapshotKey;
-import io.hcp.api.model.Rotation;
-import io.hcp.api.model.RotatedKey;
-import java.util.Map;
-import io.hcp.core.KubernetesVersions;
-import io.hcp.api.model.KubernetesVersion;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
+import static org.assertj.core.api.Assertions.tuple;
+
 import io.hcp.api.JoinToken;
-import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.client.SubmittedOperation;
+import io.hcp.api.client.TenantCredential;
+import io.hcp.api.client.TenantHandle;
 import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
+import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.RotatedKey;
+import io.hcp.api.model.Rotation;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.Upgrade;
+import io.hcp.core.KubernetesVersions;
+import io.hcp.core.SnapshotKey;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.List;
+import org.junit.jupiter.api.Test;
 
 class OperatorClientTest extends OnFakeCluster {
     private static final SnapshotKey KEY = SnapshotKey.generate();
@@ -44,7 +44,9 @@ class OperatorClientTest extends OnFakeCluster {
         assertThat(client.summaries(""))
                 .extracting(summary -> summary.namespace().orElseThrow(), TenantSummary::name)
                 .containsExactly(tuple("tenants", "acme"), tuple("other", "globex"));
-        assertThat(client.summaries("tier=gold")).extracting(TenantSummary::name).containsExactly("globex");
+        assertThat(client.summaries("tier=gold"))
+                .extracting(TenantSummary::name)
+                .containsExactly("globex");
         assertFails(ErrorKind.BLOCKED, "already exists in namespace other", () -> client.create(tenant("globex")));
         assertFails(ErrorKind.BLOCKED, "already exists in namespace tenants", () -> client.create(ACME));
         assertFails(ErrorKind.INVALID_SPEC, "tenants, other", () -> client.create(ACME.withNamespace("third")));
@@ -94,8 +96,8 @@ class OperatorClientTest extends OnFakeCluster {
     void update_ofARequest_movesTheDefaultLimitWithIt() {
         TenantHandle acme = ready(ACME);
 
-        acme.update(spec -> spec.withControlPlane(
-                c -> c.apiServer(server -> server.resources(r -> r.requests(amounts -> amounts.memory("8Gi"))))));
+        acme.update(spec -> spec.withControlPlane(c ->
+                c.apiServer(server -> server.resources(r -> r.requests(amounts -> amounts.memory("8Gi"))))));
 
         assertThat(acme.awaitReady(LIMIT).upToDate()).isTrue();
     }
@@ -133,8 +135,12 @@ class OperatorClientTest extends OnFakeCluster {
         assertThat(kubeconfig.value()).contains(endpoint.toString(), "token:");
         assertThat(join.value().server()).isEqualTo(endpoint.getAuthority());
         assertThat(join.value().authorityHashes())
-                .isEqualTo(hcp.get("acme").orElseThrow().joinToken(Duration.ofHours(1)).authorityHashes());
-        assertThat(kubeconfig.toString() + join).doesNotContain("token:", join.value().token());
+                .isEqualTo(hcp.get("acme")
+                        .orElseThrow()
+                        .joinToken(Duration.ofHours(1))
+                        .authorityHashes());
+        assertThat(kubeconfig.toString() + join)
+                .doesNotContain("token:", join.value().token());
         globex.revoke(kubeconfig.id()); // It belongs to another tenant.
         assertThat(acme.credentials()).containsOnlyKeys(kubeconfig.id(), join.id());
 
@@ -198,9 +204,10 @@ class OperatorClientTest extends OnFakeCluster {
         assertThat(KubernetesVersions.supported())
                 .hasSizeGreaterThan(2)
                 .isSorted()
-                .allSatisfy(version -> assertThat(ready(tenant("v" + version.minor()).withKubernetesVersion(version))
-                                .summary()
-                                .version())
+                .allSatisfy(version -> assertThat(
+                                ready(tenant("v" + version.minor()).withKubernetesVersion(version))
+                                        .summary()
+                                        .version())
                         .contains(version));
     }
 }

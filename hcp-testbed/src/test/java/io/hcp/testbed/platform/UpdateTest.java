@@ -1,31 +1,32 @@
 package io.hcp.testbed.platform;
 
-import io.hcp.api.model.Quantity;
-import io.hcp.api.model.ControlPlaneProfile;
-import io.hcp.api.model.ComponentProfile;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.api.Test;
+
+import io.hcp.api.ControlPlane;
 import io.hcp.api.client.TenantHandle;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.model.ComponentProfile;
+import io.hcp.api.model.ControlPlaneProfile;
+import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.Quantity;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.time.Instant;
-import io.hcp.testbed.fake.InMemoryControlPlanes;
-import io.hcp.core.HostedControlPlanes;
 import io.hcp.api.progress.HcpListener;
-import java.util.concurrent.Future;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import io.hcp.api.error.ErrorKind;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.testbed.fake.InMemoryControlPlanes;
 import java.time.Duration;
-import io.hcp.api.model.DeletionPolicy;
-import io.hcp.api.ControlPlane;
+import java.time.Instant;
 import java.util.Collections;
-import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.junit.jupiter.params.provider.EnumSource;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class UpdateTest extends BothBackends {
     private static TenantControlPlane retain(TenantControlPlane spec) {
@@ -44,8 +45,8 @@ class UpdateTest extends BothBackends {
         library.create(ACME); // The updates have to wait for the creation.
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try {
-            List<Callable<ControlPlane>> updates =
-                    Collections.nCopies(24, () -> library.update("acme", UpdateTest::count).awaitReady(LIMIT));
+            List<Callable<ControlPlane>> updates = Collections.nCopies(
+                    24, () -> library.update("acme", UpdateTest::count).awaitReady(LIMIT));
             for (Future<ControlPlane> update : threads.invokeAll(updates)) {
                 assertThat(update.get().spec().annotations()).containsKey("count");
             }
@@ -71,8 +72,8 @@ class UpdateTest extends BothBackends {
     void update_editedBetweenReadAndWrite_callsTheChangeAgain() {
         hcp.create(ACME).awaitReady(LIMIT);
         TenantHandle other = client.get("acme").orElseThrow();
-        for (UnaryOperator<TenantControlPlane> edit : List.<UnaryOperator<TenantControlPlane>>of(
-                UpdateTest::retain, spec -> spec.withLabel("team", "a"))) {
+        for (UnaryOperator<TenantControlPlane> edit :
+                List.<UnaryOperator<TenantControlPlane>>of(UpdateTest::retain, spec -> spec.withLabel("team", "a"))) {
             AtomicBoolean first = new AtomicBoolean(true);
             hcp.update("acme", spec -> {
                         if (first.getAndSet(false)) {
@@ -110,14 +111,17 @@ class UpdateTest extends BothBackends {
 
     @Test
     void update_ofARequest_movesOnlyADefaultLimit() {
-        hcp.create(ACME.withControlPlane(
-                        c -> c.scheduler(s -> s.resources(r -> r.limits(amounts -> amounts.memory("9Gi"))))))
+        hcp.create(ACME.withControlPlane(c ->
+                        c.scheduler(s -> s.resources(r -> r.limits(amounts -> amounts.memory("9Gi"))))))
                 .awaitReady(LIMIT);
-        UnaryOperator<ComponentProfile> grow = component -> component.withResources(
-                component.resources().withRequests(component.resources().requests().withMemory(Quantity.parse("8Gi"))));
+        UnaryOperator<ComponentProfile> grow = component -> component.withResources(component
+                .resources()
+                .withRequests(component.resources().requests().withMemory(Quantity.parse("8Gi"))));
 
-        ControlPlaneProfile changed = hcp.update("acme", spec -> spec.withControlPlane(c -> c
-                                .apiServer(grow.apply(spec.controlPlane().apiServer()))
+        ControlPlaneProfile changed = hcp.update(
+                        "acme",
+                        spec -> spec.withControlPlane(c -> c.apiServer(
+                                        grow.apply(spec.controlPlane().apiServer()))
                                 .scheduler(grow.apply(spec.controlPlane().scheduler()))))
                 .awaitReady(LIMIT)
                 .spec()
@@ -171,7 +175,8 @@ class UpdateTest extends BothBackends {
     @EnumSource
     void planUpdate_appliedAfterTheDeletion_doesNotCreateTheTenant(On backend) {
         HostedControlPlanes library = on(backend);
-        Plan plan = library.planUpdate(library.create(retain(ACME)).awaitReady(LIMIT).spec(), UpdateTest::count);
+        Plan plan = library.planUpdate(
+                library.create(retain(ACME)).awaitReady(LIMIT).spec(), UpdateTest::count);
         library.delete("acme").await(LIMIT);
 
         assertFails(ErrorKind.PLAN_STALE, "acme", () -> library.apply(plan));

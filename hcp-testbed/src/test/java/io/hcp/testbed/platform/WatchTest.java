@@ -1,21 +1,22 @@
 package io.hcp.testbed.platform;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
-import io.hcp.api.TenantWatch;
-import io.hcp.api.TenantSummary;
-import io.hcp.api.client.TenantHandle;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.hcp.api.TenantEvent;
-import java.util.Optional;
-import java.util.Map;
-import java.util.concurrent.LinkedBlockingQueue;
-import io.hcp.testbed.fake.InMemoryControlPlanes;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.TenantWatch;
+import io.hcp.api.client.TenantHandle;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.testbed.fake.InMemoryControlPlanes;
 import java.time.Duration;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.BlockingQueue;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
 
 class WatchTest extends BothBackends {
     private final List<TenantEvent> events = new CopyOnWriteArrayList<>();
@@ -80,7 +81,10 @@ class WatchTest extends BothBackends {
                 throw new IllegalStateException("a bug in the listener");
             }
             if (event.tenant().ready() && kubeconfigs.isEmpty()) {
-                kubeconfigs.add(client.get("acme").orElseThrow().kubeconfig("view", Duration.ofHours(1)).value());
+                kubeconfigs.add(client.get("acme")
+                        .orElseThrow()
+                        .kubeconfig("view", Duration.ofHours(1))
+                        .value());
             }
         });
 

@@ -1,6 +1,5 @@
 package io.hcp.testbed.simulation;
 
-import io.hcp.testbed.fake.FakeBucket;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
 import io.hcp.core.HostedControlPlanes;
@@ -11,6 +10,7 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.files.FileTree;
 import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotSource;
+import io.hcp.testbed.fake.FakeBucket;
 import io.hcp.testbed.fake.StoredValue;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -17,11 +17,10 @@ final class ControllerLease {
 
     static HttpAnswer read(UnderWorld world, String tenant) {
         Instant now = world.time().instant();
-        ClusterObject leader =
-                world.list(Kind.POD, new TenantNames(world.namespace(), tenant).replicaLabels()).stream()
-                        .filter(UnderBudgets::isReady)
-                        .min(Comparator.comparing(FakeUnderNodes::begun))
-                        .orElseThrow();
+        ClusterObject leader = world.list(Kind.POD, new TenantNames(world.namespace(), tenant).replicaLabels()).stream()
+                .filter(UnderBudgets::isReady)
+                .min(Comparator.comparing(FakeUnderNodes::begun))
+                .orElseThrow();
         // A process that exits whenever it leads comes back with another identity.
         String process = world.pods().failsAsLeader(leader)
                 ? now.toString()

@@ -1,24 +1,23 @@
 package io.hcp.testbed.fake;
 
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
+import io.hcp.core.internal.threads.DaemonThreads;
 import io.hcp.core.internal.time.Time;
-import java.util.concurrent.ThreadFactory;
-import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.Queue;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ExecutionException;
-import java.time.Duration;
-import io.hcp.core.internal.threads.DaemonThreads;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.PriorityQueue;
-import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Virtual time for several threads. The clock moves only while every background task waits, so no timeout expires

@@ -1,20 +1,20 @@
 package io.hcp.testbed.fake;
 
-import java.io.UncheckedIOException;
-import java.util.function.UnaryOperator;
-import java.util.SortedMap;
-import java.nio.channels.SeekableByteChannel;
-import java.util.function.Predicate;
-import java.util.Optional;
-import java.io.InputStream;
-import java.io.IOException;
-import io.hcp.api.error.HcpException;
-import io.hcp.api.error.ErrorKind;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.nio.channels.Channels;
-import java.io.ByteArrayInputStream;
 import io.hcp.api.bucket.Bucket;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * A bucket in memory. Thread-safe.
@@ -58,7 +58,9 @@ public final class FakeBucket implements Bucket {
 
     @Override
     public List<String> list(String prefix) {
-        return request().keySet().stream().filter(name -> name.startsWith(prefix)).toList();
+        return request().keySet().stream()
+                .filter(name -> name.startsWith(prefix))
+                .toList();
     }
 
     @Override
@@ -71,7 +73,11 @@ public final class FakeBucket implements Bucket {
     @Override
     public void upload(String name, SeekableByteChannel content) {
         try {
-            request().put(name, storing.apply(Channels.newInputStream(content.position(0)).readAllBytes()));
+            request()
+                    .put(
+                            name,
+                            storing.apply(
+                                    Channels.newInputStream(content.position(0)).readAllBytes()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,28 +1,28 @@
 package io.hcp.testbed.fake;
 
-import java.io.UncheckedIOException;
-import io.hcp.core.SnapshotBucket;
-import java.util.Random;
-import java.nio.file.Path;
-import java.util.Optional;
-import io.hcp.core.OperatorClient;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import java.time.Instant;
-import io.hcp.core.internal.cluster.install.Installer;
-import java.io.IOException;
-import io.hcp.core.HostedControlPlanes;
-import io.hcp.api.error.HcpException;
-import java.nio.file.Files;
-import io.hcp.core.internal.files.FileTree;
-import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
-import java.util.concurrent.CopyOnWriteArrayList;
-import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.api.Backend;
-import java.util.concurrent.atomic.AtomicInteger;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.OperatorClient;
+import io.hcp.core.SnapshotBucket;
+import io.hcp.core.internal.cluster.ClusterBackend;
+import io.hcp.core.internal.cluster.install.Installer;
+import io.hcp.core.internal.files.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A simulated under cluster (management cluster) with a running operator, for tests of applications that use the

@@ -1,12 +1,12 @@
 package io.hcp.testbed.fake;
 
-import java.util.Optional;
-import java.util.Map;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.hcp.core.internal.cluster.crd.InstalledObject;
 import io.hcp.core.internal.cluster.install.InstallationObjects;
-import java.util.concurrent.ConcurrentHashMap;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Stores the CRDs and roles that {@code install()} writes. A CRD is established at once. */
 final class FakeInstallation implements InstallationObjects {

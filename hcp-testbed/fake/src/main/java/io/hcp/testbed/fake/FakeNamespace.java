@@ -1,26 +1,25 @@
 package io.hcp.testbed.fake;
 
-import java.util.TreeMap;
-import java.nio.charset.StandardCharsets;
-import java.util.Set;
-import java.util.function.Predicate;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
-import java.util.Map;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.HostedControlPlanes;
-import java.util.function.Function;
-import java.time.Duration;
-import io.hcp.api.model.DataStore;
-import io.hcp.pki.Credential;
-import java.util.concurrent.ConcurrentHashMap;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.time.Clock;
-import io.hcp.pki.CertificateTemplate;
-import io.hcp.pki.CertificateAuthority;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.Base64;
 import io.hcp.api.Backend;
-import java.util.List;
+import io.hcp.api.model.DataStore;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.pki.CertificateAuthority;
+import io.hcp.pki.CertificateTemplate;
+import io.hcp.pki.Credential;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** One namespace of a {@link FakeCluster}. Thread-safe. */
 public final class FakeNamespace {
@@ -47,8 +46,8 @@ public final class FakeNamespace {
     /** Creates or replaces a Secret, for example one with a CA, or with the identity for a restore. */
     public void putSecret(String name, Map<String, String> entries) {
         Map<String, String> data = new TreeMap<>();
-        entries.forEach(
-                (key, text) -> data.put(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+        entries.forEach((key, text) ->
+                data.put(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
         world.applyAsOther(ClusterObject.named(Kind.SECRET, name(), name).with(data, "data"));
     }
 
@@ -61,9 +60,12 @@ public final class FakeNamespace {
     public DataStore addSharedEtcd(String name) {
         Clock clock = world.time().clock();
         CertificateAuthority members = CertificateAuthority.create("etcd", VALIDITY, clock);
-        Credential signer = CertificateAuthority.create("tenants", VALIDITY, clock).credential();
+        Credential signer =
+                CertificateAuthority.create("tenants", VALIDITY, clock).credential();
         putCertificate(
-                name + "-root", members.issue(CertificateTemplate.client("root", VALIDITY), clock), members.credential());
+                name + "-root",
+                members.issue(CertificateTemplate.client("root", VALIDITY), clock),
+                members.credential());
         putCertificate(name + "-signer", signer, signer);
         DataStore store = DataStore.builder()
                 .name(name)
@@ -97,7 +99,8 @@ public final class FakeNamespace {
     }
 
     private void updatePods() {
-        world.breakPods(pod -> pod.label(ObjectMetadata.TENANT_LABEL).filter(broken::contains).isPresent());
+        world.breakPods(pod ->
+                pod.label(ObjectMetadata.TENANT_LABEL).filter(broken::contains).isPresent());
     }
 
     /** Makes the pulls of matching images fail. Each call replaces the previous one. */

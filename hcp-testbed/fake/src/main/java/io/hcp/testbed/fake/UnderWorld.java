@@ -1,11 +1,11 @@
 package io.hcp.testbed.fake;
 
-import io.hcp.core.internal.time.Time;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.gateway.Preemption;
+import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.core.internal.spec.LabelSelector;
-import java.util.function.Consumer;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.Operation;
 import io.hcp.api.error.ErrorKind;
@@ -20,12 +18,14 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.maintain.TenantReconciler;
 import io.hcp.core.internal.progress.ListenerDispatch;
 import io.hcp.core.internal.snapshot.SnapshotSource;
+import io.hcp.core.internal.spec.LabelSelector;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.threads.DaemonThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -287,7 +287,8 @@ public final class Engine implements AutoCloseable {
     /** Starts an operation. {@code prepared} gets the object that holds its plans, before the first step runs. */
     Execution begin(Request request, Consumer<Replanning> prepared) {
         SpecValidator.checkName(request.tenant());
-        Supplier<Execution> begin = () -> activeTenants.with(request.tenant(), active -> prepare(request, active, prepared));
+        Supplier<Execution> begin =
+                () -> activeTenants.with(request.tenant(), active -> prepare(request, active, prepared));
         Execution execution = request.unasked() ? begin.get() : precedence.begin(request, begin);
         // Start only after the tenant's monitor is released, because a listener may call the engine.
         return execution.start();

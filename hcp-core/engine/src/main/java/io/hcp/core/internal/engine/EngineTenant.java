@@ -1,16 +1,15 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.api.spi.ChangeRequest;
-import io.hcp.api.model.KubernetesVersion;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.function.Function;
 import io.hcp.api.Condition;
 import io.hcp.api.JoinToken;
 import io.hcp.api.TenantCertificate;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.progress.OperationReport;
+import io.hcp.api.spi.ChangeRequest;
 import io.hcp.api.spi.PreparedPlan;
 import io.hcp.api.spi.TenantBackend;
 import io.hcp.api.spi.TenantLease;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /** The engine's interface to one tenant: the public tenant SPI plus optional internal features. Thread-safe. */
 public interface EngineTenant extends TenantBackend {
@@ -216,6 +216,4 @@ public interface EngineTenant extends TenantBackend {
     default void write(List<TenantObject> objects) {
         throw ForeignBackend.unsupported("does not support writing objects to tenants");
     }
-
-
 }

@@ -1,29 +1,29 @@
 package io.hcp.core.internal.engine;
 
-import java.net.URI;
-import java.util.concurrent.TimeUnit;
-import io.hcp.api.TenantSummary;
-import io.hcp.api.spi.TenantHealth;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.stream.Stream;
-import io.hcp.api.progress.StepState;
-import io.hcp.api.progress.StepReport;
-import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.Optional;
-import io.hcp.api.progress.OperationReport;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.hcp.core.internal.spec.LabelSelector;
-import io.hcp.api.error.HcpException;
-import java.util.HashSet;
-import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
-import io.hcp.core.internal.threads.DaemonThreads;
 import io.hcp.api.Condition;
-import java.util.concurrent.ConcurrentHashMap;
+import io.hcp.api.TenantSummary;
 import io.hcp.api.TenantSummary.Phase;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.progress.OperationReport;
+import io.hcp.api.progress.StepReport;
+import io.hcp.api.progress.StepState;
+import io.hcp.api.spi.TenantHealth;
+import io.hcp.core.internal.spec.LabelSelector;
+import io.hcp.core.internal.threads.DaemonThreads;
+import java.net.URI;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lists tenants by reading each of them, and watches by polling. For backends that store no status. */
 record PolledDirectory(EngineBackend backend) implements TenantDirectory {
@@ -40,7 +40,9 @@ record PolledDirectory(EngineBackend backend) implements TenantDirectory {
 
     @Override
     public List<TenantSummary> summaries(LabelSelector selector) {
-        return specs(selector).stream().flatMap(spec -> summaryUnlessGone(spec).stream()).toList();
+        return specs(selector).stream()
+                .flatMap(spec -> summaryUnlessGone(spec).stream())
+                .toList();
     }
 
     private Optional<TenantSummary> summaryUnlessGone(TenantControlPlane spec) {
@@ -60,7 +62,9 @@ record PolledDirectory(EngineBackend backend) implements TenantDirectory {
         Condition ready = Conditions.ready(health);
         boolean serves = ready.status() == Condition.Status.TRUE;
         Optional<OperationReport> last = new LastOperation(backend, spec.name()).read(false);
-        Phase phase = health.deleting() ? Phase.DELETING : last.map(PolledDirectory::phase).orElse(Phase.PENDING);
+        Phase phase = health.deleting()
+                ? Phase.DELETING
+                : last.map(PolledDirectory::phase).orElse(Phase.PENDING);
         int replicas = spec.controlPlane().replicas().orElse(1);
         return new TenantSummary(
                 Optional.empty(),
@@ -71,13 +75,15 @@ record PolledDirectory(EngineBackend backend) implements TenantDirectory {
                 serves,
                 phase == Phase.READY,
                 last.flatMap(PolledDirectory::step),
-                tenant.servedVersion().or(() -> Optional.of(spec.kubernetesVersion()).filter(any -> serves)),
+                tenant.servedVersion()
+                        .or(() -> Optional.of(spec.kubernetesVersion()).filter(any -> serves)),
                 replicas,
                 serves ? replicas : 0,
                 endpoint(tenant),
                 Stream.concat(
                                 Stream.of(ready),
-                                health.conditions().stream().filter(other -> !other.type().equals(Condition.READY)))
+                                health.conditions().stream()
+                                        .filter(other -> !other.type().equals(Condition.READY)))
                         .toList());
     }
 

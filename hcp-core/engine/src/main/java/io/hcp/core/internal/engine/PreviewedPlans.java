@@ -1,14 +1,14 @@
 package io.hcp.core.internal.engine;
 
-import java.lang.ref.WeakReference;
-import java.util.function.Supplier;
-import io.hcp.api.plan.Plan;
-import java.util.Optional;
 import io.hcp.api.Operation;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.plan.Plan;
 import io.hcp.core.internal.plan.Blockers;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Remembers how to start the plans of rotations, upgrades and adoptions, because a {@link Plan} does not contain these
@@ -46,13 +46,16 @@ public final class PreviewedPlans {
 
     /** Compares by identity, because two different requests can have equal plans. */
     private synchronized Optional<Preview> find(Plan plan) {
-        return previews.stream().filter(preview -> preview.plan().refersTo(plan)).findFirst();
+        return previews.stream()
+                .filter(preview -> preview.plan().refersTo(plan))
+                .findFirst();
     }
 
     private static boolean isCurrent(Plan plan, Preview preview) {
         try {
             Plan now = preview.planning().get();
-            return now.digest().equals(plan.digest()) && now.obstacles().size() == plan.obstacles().size();
+            return now.digest().equals(plan.digest())
+                    && now.obstacles().size() == plan.obstacles().size();
         } catch (HcpException e) {
             if (e.retryable()) {
                 throw e;

@@ -1,9 +1,8 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.api.model.TenantControlPlane;
-import java.util.concurrent.CompletableFuture;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.api.spi.PreparedPlan;
@@ -13,6 +12,7 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.StepTitles;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Executes steps, and plans again after a conflict or a failure that the backend can recover from. An operation tries

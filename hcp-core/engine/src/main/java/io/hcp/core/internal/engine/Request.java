@@ -1,7 +1,5 @@
 package io.hcp.core.internal.engine;
 
-import java.util.function.UnaryOperator;
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
@@ -13,10 +11,12 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.AssignedEndpoint;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * A requested operation on a tenant. The engine plans the operation while it holds the tenant's lease, and plans it
@@ -112,7 +112,8 @@ record Request(
                 throw new IllegalArgumentException(
                         "a restore plan cannot be applied, because it does not contain the snapshot: call restore again");
         };
-        return new Request(name, same.kind, same.confirm, same.planning, Optional.of(plan), false, false, same.existence);
+        return new Request(
+                name, same.kind, same.confirm, same.planning, Optional.of(plan), false, false, same.existence);
     }
 
     /**

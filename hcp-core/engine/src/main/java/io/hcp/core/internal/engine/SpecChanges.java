@@ -1,13 +1,12 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.core.internal.spec.DependentDefaults;
-import java.util.function.UnaryOperator;
-import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.error.Problem;
-import java.util.Optional;
-import java.util.Objects;
 import io.hcp.api.error.InvalidSpecException;
-import java.util.List;
+import io.hcp.api.error.Problem;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.DependentDefaults;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Checks the specs and the changes that callers submit to a backend. No I/O. */
 public final class SpecChanges {
@@ -41,7 +40,8 @@ public final class SpecChanges {
                         "Immutable",
                         "metadata.name",
                         changed.name(),
-                        "keep the name " + stored.name() + "; to copy a tenant, restore its snapshot under a new name"));
+                        "keep the name " + stored.name()
+                                + "; to copy a tenant, restore its snapshot under a new name"));
             }
             return DependentDefaults.afterUpdate(stored, inNamespace(changed, namespace));
         };

@@ -1,14 +1,14 @@
 package io.hcp.core.internal.engine;
 
 import io.hcp.api.TenantSummary;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.function.Supplier;
-import java.util.Optional;
-import org.slf4j.LoggerFactory;
-import io.hcp.core.internal.spec.LabelSelector;
-import io.hcp.api.error.HcpException;
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.LabelSelector;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /** Lists and watches the tenants of one backend. Takes no lease. Thread-safe. */
 public interface TenantDirectory {

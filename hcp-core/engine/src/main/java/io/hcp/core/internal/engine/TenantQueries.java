@@ -1,16 +1,16 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.core.internal.time.Time;
-import io.hcp.api.TenantWatch;
-import io.hcp.api.TenantSummary;
 import io.hcp.api.TenantEvent;
-import java.util.Set;
+import io.hcp.api.TenantSummary;
+import io.hcp.api.TenantWatch;
 import io.hcp.core.internal.spec.LabelSelector;
 import io.hcp.core.internal.threads.DaemonThreads;
+import io.hcp.core.internal.time.Time;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.List;
 
 /** Lists and watches the tenants of one or more backends. Thread-safe. */
 public final class TenantQueries implements AutoCloseable {

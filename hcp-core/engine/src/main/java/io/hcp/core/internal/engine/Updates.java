@@ -1,25 +1,24 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.api.plan.PlanKind;
-import java.util.function.UnaryOperator;
-import java.util.concurrent.TimeoutException;
-import io.hcp.core.internal.time.Time;
-import io.hcp.core.internal.spec.value.TenantMetadata;
-import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.spec.SpecValidator;
-import io.hcp.api.plan.Plan;
-import java.util.Optional;
-import java.util.Objects;
-import io.hcp.api.error.HcpException;
-import java.util.concurrent.ExecutionException;
-import io.hcp.core.internal.execute.Execution;
-import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
 import io.hcp.api.ControlPlane;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.Plan;
+import io.hcp.api.plan.PlanKind;
+import io.hcp.core.internal.execute.Execution;
 import io.hcp.core.internal.spec.AssignedEndpoint;
-import java.util.List;
+import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.value.TenantMetadata;
+import io.hcp.core.internal.time.Time;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 
 /** Changes the stored spec of a tenant without overwriting the changes of other clients. Thread-safe. */
 public final class Updates {

@@ -1,21 +1,20 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.api.TenantSummary;
 import io.hcp.api.TenantEvent;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.LinkedHashMap;
-import io.hcp.core.internal.spec.LabelSelector;
-import java.util.HashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.Deque;
-import java.util.function.Consumer;
-import java.util.ArrayDeque;
 import io.hcp.api.TenantEvent.Type;
-import java.util.List;
+import io.hcp.api.TenantSummary;
+import io.hcp.core.internal.spec.LabelSelector;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns the states that directories report into events, and delivers them to one listener in order. Thread-safe. */
 final class WatchFeed {
@@ -76,7 +75,9 @@ final class WatchFeed {
         }
         Deque<TenantEvent> events = pending.computeIfAbsent(
                 new Key(event.tenant().namespace(), event.tenant().name()), any -> new ArrayDeque<>());
-        if (event.type() == Type.MODIFIED && !events.isEmpty() && events.getLast().type() == Type.MODIFIED) {
+        if (event.type() == Type.MODIFIED
+                && !events.isEmpty()
+                && events.getLast().type() == Type.MODIFIED) {
             events.removeLast(); // This bounds the memory that a slow listener needs.
         }
         events.add(event);
@@ -91,7 +92,10 @@ final class WatchFeed {
             try {
                 listener.accept(event.get());
             } catch (RuntimeException | Error e) {
-                LOG.warn("a watch listener failed for tenant \"{}\"", event.get().tenant().name(), e);
+                LOG.warn(
+                        "a watch listener failed for tenant \"{}\"",
+                        event.get().tenant().name(),
+                        e);
             }
         }
     }

@@ -1,9 +1,5 @@
 package io.hcp.core.internal.snapshot;
 
-import java.io.UncheckedIOException;
-import java.io.ByteArrayOutputStream;
-import java.io.ByteArrayInputStream;
-import java.util.Base64;
 import com.exceptionfactory.jagged.RecipientStanzaReader;
 import com.exceptionfactory.jagged.RecipientStanzaWriter;
 import com.exceptionfactory.jagged.UnsupportedRecipientStanzaException;
@@ -15,14 +11,18 @@ import com.exceptionfactory.jagged.x25519.X25519RecipientStanzaWriterFactory;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.core.internal.spec.rules.LifecycleRules;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
+import java.util.Base64;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -68,7 +68,9 @@ public final class AgeEncryption {
     /** Decrypts the result of {@link #encryptText}. */
     public static String decryptText(String base64, String identity) {
         try (InputStream stream = decrypt(
-                "the text", Channels.newChannel(new ByteArrayInputStream(Base64.getDecoder().decode(base64))), identity)) {
+                "the text",
+                Channels.newChannel(new ByteArrayInputStream(Base64.getDecoder().decode(base64))),
+                identity)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException | IllegalArgumentException e) {
             throw Unreadable.damaged("the text", e);

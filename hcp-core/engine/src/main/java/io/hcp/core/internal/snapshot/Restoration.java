@@ -1,6 +1,5 @@
 package io.hcp.core.internal.snapshot;
 
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -10,6 +9,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.CertificateConfig;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.pki.Authority;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.Credential;

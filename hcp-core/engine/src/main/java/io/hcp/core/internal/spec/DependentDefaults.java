@@ -1,14 +1,14 @@
 package io.hcp.core.internal.spec;
 
-import java.util.stream.Stream;
-import io.hcp.api.model.Quantity;
 import io.hcp.api.model.NetworkProfile;
+import io.hcp.api.model.Quantity;
 import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Updates the assigned values that depend on a field which the user has changed with {@code kubectl}, such as the
@@ -49,7 +49,8 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
      */
     public static TenantControlPlane afterUpdate(TenantControlPlane stored, TenantControlPlane changed) {
         TenantControlPlane spec = changed;
-        for (Resources component : Stream.concat(CONTROL_PLANE.stream(), Stream.of(ETCD)).toList()) {
+        for (Resources component :
+                Stream.concat(CONTROL_PLANE.stream(), Stream.of(ETCD)).toList()) {
             Optional<Quantity> limit = memoryLimit(component, stored);
             if (limit.isPresent()
                     && limit.equals(memoryLimit(component, changed))
@@ -70,9 +71,12 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
                 component, ClusterDefaults.resolve(withLimit(component, spec, Optional.empty()), Optional.of(stored)));
     }
 
-    private static TenantControlPlane withLimit(Resources component, TenantControlPlane spec, Optional<Quantity> limit) {
+    private static TenantControlPlane withLimit(
+            Resources component, TenantControlPlane spec, Optional<Quantity> limit) {
         ResourceProfile resources = component.get().apply(spec);
-        return component.set().apply(spec, resources.withLimits(resources.limits().withMemory(limit)));
+        return component
+                .set()
+                .apply(spec, resources.withLimits(resources.limits().withMemory(limit)));
     }
 
     /**

@@ -1,17 +1,17 @@
 package io.hcp.core.internal.spec;
 
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import java.util.Set;
-import io.hcp.api.error.Problem;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import io.hcp.core.internal.spec.rules.Names;
-import java.util.regex.Matcher;
-import java.util.Map;
 import io.hcp.api.error.InvalidSpecException;
-import java.util.stream.Collectors;
+import io.hcp.api.error.Problem;
+import io.hcp.core.internal.spec.rules.Names;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A label selector in the syntax of {@code kubectl -l}, such as {@code customer=acme,tier in (gold,silver),!trial}. */
 public final class LabelSelector {
@@ -61,26 +61,30 @@ public final class LabelSelector {
     private static Optional<Requirement> requirement(String term) {
         Matcher exists = EXISTS.matcher(term);
         if (exists.matches()) {
-            return Optional.of(new Requirement(exists.group(2), Set.of(), !exists.group(1).isEmpty()));
+            return Optional.of(
+                    new Requirement(exists.group(2), Set.of(), !exists.group(1).isEmpty()));
         }
         Matcher equals = EQUALS.matcher(term);
         if (equals.matches()) {
-            return Optional.of(new Requirement(equals.group(1), Set.of(equals.group(3)), equals.group(2).equals("!=")));
+            return Optional.of(new Requirement(
+                    equals.group(1), Set.of(equals.group(3)), equals.group(2).equals("!=")));
         }
         Matcher in = IN.matcher(term);
         if (!in.matches()) {
             return Optional.empty();
         }
-        Set<String> values = Stream.of(in.group(3).split(",", -1)).map(String::strip).collect(Collectors.toSet());
+        Set<String> values =
+                Stream.of(in.group(3).split(",", -1)).map(String::strip).collect(Collectors.toSet());
         return Optional.of(new Requirement(in.group(1), values, in.group(2).equals("notin")));
     }
 
     private static InvalidSpecException invalid(String text) {
-        return new InvalidSpecException(Problem.of(
-                "SelectorInvalid",
-                "selector",
-                text,
-                "separate terms such as key=value, key!=value, key in (a,b), key notin (a,b), key and !key with commas"));
+        return new InvalidSpecException(
+                Problem.of(
+                        "SelectorInvalid",
+                        "selector",
+                        text,
+                        "separate terms such as key=value, key!=value, key in (a,b), key notin (a,b), key and !key with commas"));
     }
 
     public boolean matches(Map<String, String> labels) {

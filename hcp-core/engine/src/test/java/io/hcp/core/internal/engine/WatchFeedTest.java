@@ -1,20 +1,21 @@
 package io.hcp.core.internal.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
 import io.hcp.api.TenantSummary;
-import java.util.Optional;
-import java.util.Map;
-import java.util.concurrent.LinkedBlockingQueue;
 import io.hcp.core.internal.spec.LabelSelector;
-import java.util.stream.IntStream;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.BlockingQueue;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.AfterEach;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class WatchFeedTest {
     private final BlockingQueue<String> events = new LinkedBlockingQueue<>();

@@ -1,14 +1,14 @@
 package io.hcp.core.internal.spec;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.ValueSource;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hcp.api.error.InvalidSpecException;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Map;
-import io.hcp.api.error.InvalidSpecException;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LabelSelectorTest {
     private static final Map<String, String> LABELS = Map.of("tier", "gold", "example.com/team", "a", "empty", "");

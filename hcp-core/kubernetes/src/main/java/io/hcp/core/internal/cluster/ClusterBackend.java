@@ -1,9 +1,8 @@
 package io.hcp.core.internal.cluster;
 
-import io.hcp.core.internal.engine.TenantDirectory;
-import io.hcp.core.internal.cluster.client.NamespaceClient;
-import io.hcp.core.internal.cluster.client.ClusterDirectory;
 import io.hcp.api.Installation;
+import io.hcp.core.internal.cluster.client.ClusterDirectory;
+import io.hcp.core.internal.cluster.client.NamespaceClient;
 import io.hcp.core.internal.cluster.controller.ClusterMaintenance;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -17,6 +16,7 @@ import io.hcp.core.internal.cluster.usage.ClusterUsage;
 import io.hcp.core.internal.engine.DataStoreBackend;
 import io.hcp.core.internal.engine.EngineBackend;
 import io.hcp.core.internal.engine.EngineTenant;
+import io.hcp.core.internal.engine.TenantDirectory;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.Preemption;
 import io.hcp.core.internal.maintain.MaintainedBackend;

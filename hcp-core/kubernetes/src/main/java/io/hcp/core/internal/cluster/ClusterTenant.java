@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster;
 
-import java.util.function.Function;
 import io.hcp.api.Condition;
 import io.hcp.api.JoinToken;
 import io.hcp.api.TenantCertificate;
@@ -45,6 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Implements the backend-independent {@code EngineTenant} for a tenant whose control plane runs as pods. Each API call
@@ -106,7 +106,10 @@ final class ClusterTenant implements EngineTenant {
 
     @Override
     public boolean isDeleting() {
-        return base.resource.read().filter(tenant -> tenant.object().isDeleting()).isPresent();
+        return base.resource
+                .read()
+                .filter(tenant -> tenant.object().isDeleting())
+                .isPresent();
     }
 
     @Override

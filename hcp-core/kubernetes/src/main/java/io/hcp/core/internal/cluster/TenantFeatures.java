@@ -257,8 +257,8 @@ final class TenantFeatures implements ManagedTenant {
                 data,
                 resolver);
 
-        conditions =
-                new TenantConditions(data, b.status, probe, certificateStatus, exposure, kms, members, store, spread, b.cache);
+        conditions = new TenantConditions(
+                data, b.status, probe, certificateStatus, exposure, kms, members, store, spread, b.cache);
         health = new TenantHealthCheck(b.cluster, b.time, b.resource, b.workloads, b.apiServers);
         monitor = new TenantMonitor(b.resource, b.cache, b.changes, b.journal, b.certificates, inspector, rotations);
     }

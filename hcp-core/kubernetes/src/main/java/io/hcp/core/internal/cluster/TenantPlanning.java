@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster;
 
-import java.util.function.Function;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
@@ -26,6 +25,7 @@ import io.hcp.core.internal.cluster.upgrade.UpgradeObserver;
 import io.hcp.core.internal.plan.StepTitles;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** Reads a tenant's objects, and delegates each request (apply, reconcile or delete) to the responsible planner. */
@@ -87,8 +87,9 @@ record TenantPlanning(
         }
         return OpenAdoption.of(stored)
                 .map(adopter::toReconcile)
-                .orElseGet(() ->
-                        tenant.object().isDeleting() ? toDelete() : toSpec(PlanKind.RECONCILE, tenant.spec(), inspected(stored)));
+                .orElseGet(() -> tenant.object().isDeleting()
+                        ? toDelete()
+                        : toSpec(PlanKind.RECONCILE, tenant.spec(), inspected(stored)));
     }
     /** Returns the plan that a reconcile would execute if the key rotation {@code state} were started. */
     Plan withRotation(StoredTenant stored, RotationState state) {

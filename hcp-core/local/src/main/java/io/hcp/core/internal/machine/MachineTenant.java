@@ -1,6 +1,5 @@
 package io.hcp.core.internal.machine;
 
-import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlaneStatus.ComponentStatus;
 import io.hcp.api.JoinToken;
@@ -11,6 +10,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.KubeconfigRequest;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;

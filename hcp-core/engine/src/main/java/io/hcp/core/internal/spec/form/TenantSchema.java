@@ -1,7 +1,5 @@
 package io.hcp.core.internal.spec.form;
 
-import java.util.Optional;
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.model.KubernetesProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
@@ -9,7 +7,9 @@ import io.hcp.core.internal.spec.codec.Codecs;
 import io.hcp.core.internal.spec.codec.Field;
 import io.hcp.core.internal.spec.codec.ObjectCodec;
 import io.hcp.core.internal.spec.codec.Schema;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The fields of the resource {@code TenantControlPlane}. */

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.spec.rules;
 
-import java.util.List;
-
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.spec.value.TenantMetadata;

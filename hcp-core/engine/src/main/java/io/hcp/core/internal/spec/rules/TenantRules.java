@@ -9,8 +9,12 @@ import java.util.regex.Pattern;
 
 /** Validates a tenant's name, version, id and replica count. */
 public final class TenantRules {
-    public static final List<Rule> ALL =
-            List.of(TenantRules::name, TenantRules::version, TenantRules::tenantId, TenantRules::replicas, MetadataRules::check);
+    public static final List<Rule> ALL = List.of(
+            TenantRules::name,
+            TenantRules::version,
+            TenantRules::tenantId,
+            TenantRules::replicas,
+            MetadataRules::check);
 
     private static final int MAX_NAME_LENGTH = 40;
     private static final int MAX_REPLICAS = 9;

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.spec.value;
 
-import java.util.List;
-
 import io.hcp.api.model.TenantControlPlane;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster.adoption;
 
-import io.hcp.core.internal.cluster.record.UserMetadata;
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
@@ -10,6 +8,7 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UserMetadata;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
@@ -18,6 +17,7 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantAdoption;
 import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 

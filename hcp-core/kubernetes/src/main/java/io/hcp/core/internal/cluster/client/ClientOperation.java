@@ -1,16 +1,15 @@
 package io.hcp.core.internal.cluster.client;
 
 import io.hcp.api.client.SubmittedOperation;
-import java.util.stream.Stream;
-import io.hcp.core.internal.cluster.request.Request;
-import java.util.Optional;
-import java.util.Locale;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.api.error.HcpException;
 import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.List;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.request.Request;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Implements {@link SubmittedOperation} for a TenantOperation or a TenantSnapshot. */
 record ClientOperation(NamespaceClient client, ClusterObject object) implements SubmittedOperation {
@@ -24,7 +23,8 @@ record ClientOperation(NamespaceClient client, ClusterObject object) implements 
         return object.kind().equals(Kind.SNAPSHOT)
                 ? Type.SNAPSHOT
                 : Stream.of(Type.values())
-                        .filter(type -> object.object("spec").containsKey(type.name().toLowerCase(Locale.ROOT)))
+                        .filter(type ->
+                                object.object("spec").containsKey(type.name().toLowerCase(Locale.ROOT)))
                         .findFirst()
                         .orElse(Type.UNKNOWN);
     }
@@ -35,8 +35,8 @@ record ClientOperation(NamespaceClient client, ClusterObject object) implements 
     }
 
     private Status status(Optional<ClusterObject> found) {
-        Request request = new Request(found.orElseThrow(() ->
-                new HcpException(ErrorKind.NOT_FOUND, object + " was deleted", "request the operation again")));
+        Request request = new Request(found.orElseThrow(
+                () -> new HcpException(ErrorKind.NOT_FOUND, object + " was deleted", "request the operation again")));
         Phase phase = switch (request.object().text("status", "phase").orElse("")) {
             case "" -> Phase.PENDING;
             case Request.DONE -> Phase.DONE;

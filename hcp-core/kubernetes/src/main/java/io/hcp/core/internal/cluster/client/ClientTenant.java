@@ -1,36 +1,36 @@
 package io.hcp.core.internal.cluster.client;
 
-import io.hcp.core.internal.spec.form.UpgradeSchema;
-import io.hcp.api.model.Upgrade;
-import java.util.function.UnaryOperator;
+import io.hcp.api.Condition;
+import io.hcp.api.JoinToken;
 import io.hcp.api.TenantSummary;
-import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.api.client.TenantHandle;
-import io.hcp.api.client.TenantCredential;
-import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.client.SubmittedOperation;
-import java.util.stream.Stream;
+import io.hcp.api.client.TenantCredential;
+import io.hcp.api.client.TenantHandle;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import io.hcp.api.model.Rotation;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.Upgrade;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.engine.SpecChanges;
-import io.hcp.core.internal.spec.form.RotationSchemas;
-import io.hcp.api.model.Rotation;
-import io.hcp.api.error.Problem;
-import java.util.Optional;
-import io.hcp.core.internal.spec.rules.Names;
-import java.util.Map;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.api.JoinToken;
-import io.hcp.api.error.InvalidSpecException;
-import java.time.Instant;
-import io.hcp.api.error.HcpException;
-import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
-import io.hcp.core.internal.cluster.gateway.ConflictRetry;
-import io.hcp.api.Condition;
-import java.util.Comparator;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.snapshot.AgeEncryption;
+import io.hcp.core.internal.spec.form.RotationSchemas;
+import io.hcp.core.internal.spec.form.UpgradeSchema;
+import io.hcp.core.internal.spec.rules.Names;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Implements {@link TenantHandle} for the custom resource with one uid. */
 record ClientTenant(NamespaceClient client, String name, String uid) implements TenantHandle {
@@ -85,16 +85,17 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
 
     @Override
     public TenantSummary awaitReady(Duration limit) {
-        ClusterObject object = requireAlive(client.await(
-                        reference(), limit, found -> isReady(found) || isRefused(found) || found.isDeleting())
-                .orElseThrow(this::missing));
+        ClusterObject object = requireAlive(
+                client.await(reference(), limit, found -> isReady(found) || isRefused(found) || found.isDeleting())
+                        .orElseThrow(this::missing));
         if (isReady(object)) {
             return ClusterDirectory.summary(object);
         }
         if (isRefused(object)) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
-                    "the operator cannot apply the spec of tenant \"%s\": %s".formatted(name, reason(object).orElse("")),
+                    "the operator cannot apply the spec of tenant \"%s\": %s"
+                            .formatted(name, reason(object).orElse("")),
                     "follow the operator's remedy, then wait again");
         }
         throw client.timeout("tenant \"" + name + "\" was not ready", limit, reason(object));
@@ -204,8 +205,8 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
         ClusterObject unused = require();
         return Stream.of(Kind.SNAPSHOT, Kind.OPERATION)
                 .flatMap(kind -> client.requests(kind, name))
-                .sorted(Comparator.comparing(
-                        request -> request.instant("metadata", "creationTimestamp").orElse(Instant.MIN)))
+                .sorted(Comparator.comparing(request ->
+                        request.instant("metadata", "creationTimestamp").orElse(Instant.MIN)))
                 .<SubmittedOperation>map(request -> new ClientOperation(client, request))
                 .toList();
     }

@@ -1,33 +1,34 @@
 package io.hcp.core.internal.cluster.client;
 
-import io.hcp.core.internal.cluster.gateway.Watcher;
-import io.hcp.core.internal.cluster.record.UserMetadata;
-import io.hcp.core.internal.cluster.record.UpgradeState;
-import io.hcp.core.internal.cluster.gateway.UnderCluster;
-import java.net.URI;
-import io.hcp.api.TenantSummary;
-import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.engine.TenantDirectory;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.stream.Stream;
-import io.hcp.core.internal.cluster.state.StatusView;
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import io.hcp.core.internal.spec.LabelSelector;
-import io.hcp.api.model.KubernetesVersion;
-import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.api.Condition;
-import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.api.TenantSummary;
 import io.hcp.api.TenantSummary.Phase;
+import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.gateway.Watcher;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.cluster.record.UserMetadata;
+import io.hcp.core.internal.cluster.state.StatusView;
+import io.hcp.core.internal.engine.TenantDirectory;
+import io.hcp.core.internal.spec.LabelSelector;
+import java.net.URI;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Lists and watches the tenants of a namespace through their custom resources alone. */
 public record ClusterDirectory(UnderCluster cluster) implements TenantDirectory {
     @Override
     public List<TenantControlPlane> specs(LabelSelector selector) {
         return list(selector)
-                .flatMap(object -> TenantDirectory.intact(() -> Optional.of(new TenantResource(object).spec())).stream())
+                .flatMap(
+                        object -> TenantDirectory.intact(() -> Optional.of(new TenantResource(object).spec())).stream())
                 .toList();
     }
 

@@ -1,24 +1,24 @@
 package io.hcp.core.internal.cluster.client;
 
-import java.util.TreeMap;
-import io.hcp.api.client.TenantCredential;
-import io.hcp.api.error.Problem;
-import java.util.regex.Pattern;
-import java.util.Optional;
-import io.hcp.core.internal.cluster.form.Models;
-import java.util.Map;
-import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.api.JoinToken;
-import io.hcp.api.error.InvalidSpecException;
-import java.time.Instant;
-import io.hcp.api.error.HcpException;
+import io.hcp.api.client.TenantCredential;
 import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
-import java.util.Collections;
-import io.hcp.core.internal.spec.codec.Codecs;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.snapshot.AgeEncryption;
+import io.hcp.core.internal.spec.codec.Codecs;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Requests a tenant's kubeconfigs and join tokens from the operator, which delivers them encrypted in the status. */
 record CredentialClient(NamespaceClient client, String tenant, String tenantUid) {

@@ -1,23 +1,22 @@
 package io.hcp.core.internal.cluster.client;
 
-import io.hcp.core.internal.cluster.gateway.UnderCluster;
-import io.hcp.core.internal.time.Time;
 import io.hcp.api.client.TenantHandle;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.stream.Stream;
-import io.hcp.core.internal.engine.SpecChanges;
-import java.util.random.RandomGenerator;
-import java.util.function.Predicate;
-import io.hcp.core.internal.time.Poller;
-import java.util.Optional;
-import java.util.Map;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.engine.Ids;
-import io.hcp.api.error.HcpException;
 import io.hcp.api.error.ErrorKind;
-import java.time.Duration;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.List;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.engine.Ids;
+import io.hcp.core.internal.engine.SpecChanges;
+import io.hcp.core.internal.time.Poller;
+import io.hcp.core.internal.time.Time;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Creates and finds the tenants of one namespace for an {@code OperatorClient}. Thread-safe. */
 public record NamespaceClient(UnderCluster cluster, Time time, RandomGenerator random) {
@@ -29,7 +28,8 @@ public record NamespaceClient(UnderCluster cluster, Time time, RandomGenerator r
 
     /** Stores a new custom resource. Throws with kind {@code BLOCKED} if the name is taken. */
     public TenantHandle create(TenantControlPlane spec) {
-        ClusterObject object = SubmittedSpecs.create(namespace(), SpecChanges.inNamespace(spec, Optional.of(namespace())));
+        ClusterObject object =
+                SubmittedSpecs.create(namespace(), SpecChanges.inNamespace(spec, Optional.of(namespace())));
         try {
             return handle(cluster.objects().createAsUser(object));
         } catch (HcpException e) {
@@ -91,7 +91,8 @@ public record NamespaceClient(UnderCluster cluster, Time time, RandomGenerator r
     HcpException timeout(String what, Duration limit, Optional<String> reason) {
         return new HcpException(
                 ErrorKind.TIMEOUT,
-                "%s within %s%s".formatted(what, limit, reason.map(text -> ": " + text).orElse("")),
+                "%s within %s%s"
+                        .formatted(what, limit, reason.map(text -> ": " + text).orElse("")),
                 "wait longer, and check that the operator manages namespace " + namespace());
     }
 }

@@ -1,23 +1,22 @@
 package io.hcp.core.internal.cluster.client;
 
-import io.hcp.core.internal.cluster.record.UserMetadata;
-import java.util.function.UnaryOperator;
-import io.hcp.core.internal.spec.form.TenantSchema;
-import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.spec.SpecValidator;
-import io.hcp.core.internal.cluster.record.RunningVersion;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.LinkedHashMap;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.spec.rules.ClusterRules;
 import io.hcp.core.internal.cluster.form.ClusterObject;
-import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.RunningVersion;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UserMetadata;
 import io.hcp.core.internal.cluster.state.AcceptedSpecs;
 import io.hcp.core.internal.spec.AcceptedSpec;
-import java.util.List;
+import io.hcp.core.internal.spec.ClusterDefaults;
+import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.form.TenantSchema;
+import io.hcp.core.internal.spec.rules.ClusterRules;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Validates the specs that a client submits, and renders their custom resources as a user would write them. No I/O. */
 final class SubmittedSpecs {
@@ -38,8 +37,7 @@ final class SubmittedSpecs {
         if (!desired.equals(stored)) {
             check(object, stored, desired);
         }
-        return UserMetadata.write(object, desired)
-                .with(patch(object.object(SPEC), tree(stored), tree(desired)), SPEC);
+        return UserMetadata.write(object, desired).with(patch(object.object(SPEC), tree(stored), tree(desired)), SPEC);
     }
 
     private static void check(ClusterObject object, TenantControlPlane stored, TenantControlPlane desired) {
@@ -53,7 +51,9 @@ final class SubmittedSpecs {
                         .map(spec -> new AcceptedSpec(spec, tenant.record().renderRevision()))
                         .toList());
         // The accepted spec may name a version that never ran, and going back from that version is allowed.
-        accepted.map(spec -> RunningVersion.of(tenant).map(spec::withKubernetesVersion).orElse(spec))
+        accepted.map(spec -> RunningVersion.of(tenant)
+                        .map(spec::withKubernetesVersion)
+                        .orElse(spec))
                 .map(spec -> desired.kubernetesVersion().equals(stored.kubernetesVersion())
                         ? spec.withKubernetesVersion(desired.kubernetesVersion())
                         : spec)

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.controller;
 
-import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.credentials.CredentialReconciler;
 import io.hcp.core.internal.cluster.datastore.DataStoreReconciler;
@@ -19,6 +18,7 @@ import io.hcp.core.internal.cluster.provisioning.TenantInspector;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.ObservedChanges;
 import io.hcp.core.internal.cluster.state.ProvidedSecrets;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.gateway.Preemption;
 import io.hcp.core.internal.maintain.MaintainedBackend;

@@ -1,15 +1,14 @@
 package io.hcp.core.internal.cluster.controller;
 
-import java.util.Set;
-import java.util.Optional;
-import java.util.Map;
-import java.util.function.Function;
-import java.time.Duration;
 import io.hcp.core.internal.cluster.view.DeploymentView;
-import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Triggers a reconcile when a tenant's Deployment has had another number of ready replicas than its status says for
@@ -58,7 +57,8 @@ final class ReplicaCounts {
 
     private boolean differs(String tenant) {
         Long ready = observed.get(tenant);
-        return ready != null && published.apply(tenant).filter(count -> !count.equals(ready)).isPresent();
+        return ready != null
+                && published.apply(tenant).filter(count -> !count.equals(ready)).isPresent();
     }
 
     void forget(String tenant) {

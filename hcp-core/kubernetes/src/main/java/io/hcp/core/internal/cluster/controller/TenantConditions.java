@@ -1,17 +1,17 @@
 package io.hcp.core.internal.cluster.controller;
 
-import io.hcp.core.internal.cluster.state.ObjectCache;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.certificates.CertificateStatus;
 import io.hcp.core.internal.cluster.certificates.SecretExposure;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.probe.TenantProbe;
 import io.hcp.core.internal.cluster.rotation.RotationStore;
+import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.status.StatusWriter;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.gateway.Lease;
 
 /**
@@ -48,7 +48,8 @@ public record TenantConditions(
 
     private void publishHealth(Lease lease) {
         cache.get(Kind.DEPLOYMENT, lease.tenant())
-                .ifPresent(deployment -> status.setReadyReplicas(lease, new DeploymentView(deployment).readyReplicas()));
+                .ifPresent(
+                        deployment -> status.setReadyReplicas(lease, new DeploymentView(deployment).readyReplicas()));
         members.update(lease);
         spread.update(lease);
         probe.findings().unpublished().forEach(condition -> status.setCondition(lease, condition));

@@ -1,11 +1,11 @@
 package io.hcp.core.internal.cluster.credentials;
 
-import io.hcp.core.internal.yaml.JsonText;
-import io.hcp.core.internal.snapshot.AgeEncryption;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.snapshot.AgeEncryption;
 import io.hcp.core.internal.spec.codec.GoDuration;
+import io.hcp.core.internal.yaml.JsonText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

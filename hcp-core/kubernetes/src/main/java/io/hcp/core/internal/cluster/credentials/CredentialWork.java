@@ -1,12 +1,12 @@
 package io.hcp.core.internal.cluster.credentials;
 
-import io.hcp.core.internal.snapshot.AgeEncryption;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.snapshot.AgeEncryption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;

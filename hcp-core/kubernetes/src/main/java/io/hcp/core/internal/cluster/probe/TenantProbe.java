@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.probe;
 
-import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -21,6 +20,7 @@ import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.usage.StoredSize;

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster.provisioning;
 
-import io.hcp.core.internal.cluster.record.UserMetadata;
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.PerformanceProfile;
@@ -13,6 +11,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.UserMetadata;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.state.AdmittedDrift;
@@ -27,6 +26,7 @@ import io.hcp.core.internal.plan.Changes;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -43,8 +43,8 @@ public record SpecSteps(
         AdmittedDrift drift,
         ClusterDataStores stores) {
 
-    private static final Pattern NEWER_FIELDS =
-            Pattern.compile("\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy|authorization|ipFamilies|allocateNodeCidrs|(coreDNS|kubeProxy|metricsServer)\\.tolerations|addons\\.imagePullSecrets)\\b");
+    private static final Pattern NEWER_FIELDS = Pattern.compile(
+            "\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy|authorization|ipFamilies|allocateNodeCidrs|(coreDNS|kubeProxy|metricsServer)\\.tolerations|addons\\.imagePullSecrets)\\b");
 
     void plan(ClusterPlanBuilder plan) {
         plan.add(record(), reasonToRecord(plan));

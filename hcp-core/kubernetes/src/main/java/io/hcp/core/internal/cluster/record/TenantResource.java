@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.record;
 
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -16,6 +15,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.form.Documents;
 import io.hcp.core.internal.spec.form.TenantSchema;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -335,7 +335,8 @@ public record TenantResource(ClusterObject object) {
 
     /** Returns the custom resource to create for a new tenant. */
     public static ClusterObject fresh(String namespace, TenantRecord record) {
-        ClusterObject named = ClusterObject.named(Kind.TENANT, namespace, record.spec().name());
+        ClusterObject named =
+                ClusterObject.named(Kind.TENANT, namespace, record.spec().name());
         return with(UserMetadata.write(named, record.spec()), record);
     }
 

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster.record;
 
-import java.util.List;
-
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.spec.value.TenantMetadata;

@@ -126,7 +126,10 @@ public record ApiServers(
     public void awaitReady(Duration limit) {
         TenantResource tenant = resource.readUnlessFresh(RELIST).orElseGet(resource::require);
         long deadline = time.nanoTime() + Time.nanos(limit);
-        awaitReady(limit, deadline, refreshing(tenant.spec(), () -> resource.require().spec(), deadline));
+        awaitReady(
+                limit,
+                deadline,
+                refreshing(tenant.spec(), () -> resource.require().spec(), deadline));
     }
 
     /** Waits for the replicas of a spec that was rolled out. A later edit of the spec does not prolong the wait. */

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.snapshot;
 
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
@@ -27,6 +26,7 @@ import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.EncryptionRules;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster.state;
 
-import java.util.Map;
-import java.util.List;
 import io.hcp.api.Condition;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -9,7 +7,9 @@ import io.hcp.core.internal.gateway.JournalEntry;
 import io.hcp.core.internal.journal.JournalCodec;
 import io.hcp.core.internal.spec.form.Documents;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +35,9 @@ public record StatusView(ClusterObject object) {
     }
 
     public List<Condition> conditions() {
-        return object.objects("status", "conditions").stream().map(StatusView::parse).toList();
+        return object.objects("status", "conditions").stream()
+                .map(StatusView::parse)
+                .toList();
     }
 
     private static Condition parse(Map<String, Object> stored) {

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.state;
 
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -14,6 +13,7 @@ import io.hcp.core.internal.cluster.view.ClaimView;
 import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,9 +92,10 @@ public record StoredTenant(
     /** Whether a spec differs from the one that was applied last, through the library or through kubectl. */
     public boolean isChangedBy(TenantControlPlane desired) {
         return isGone()
-                || resource.filter(tenant -> !TenantMetadata.strip(tenant.spec()).equals(TenantMetadata.strip(desired))
-                                || tenant.object().generation()
-                                        > tenant.object().observedGeneration())
+                || resource.filter(
+                                tenant -> !TenantMetadata.strip(tenant.spec()).equals(TenantMetadata.strip(desired))
+                                        || tenant.object().generation()
+                                                > tenant.object().observedGeneration())
                         .isPresent();
     }
 

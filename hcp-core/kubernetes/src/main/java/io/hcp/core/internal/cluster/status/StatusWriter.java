@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.status;
 
-import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.api.Condition;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
@@ -84,7 +84,10 @@ public record StatusWriter(TenantResourceClient resource, Events events, Time ti
     /** Corrects the number of ready replicas that a rollout has written. A failed write is only logged. */
     public void setReadyReplicas(Lease lease, long ready) {
         try {
-            if (resource.status().flatMap(StatusView::readyReplicas).filter(count -> count != ready).isPresent()) {
+            if (resource.status()
+                    .flatMap(StatusView::readyReplicas)
+                    .filter(count -> count != ready)
+                    .isPresent()) {
                 write(lease, object -> object.with(ready, "status", "readyReplicas"));
             }
         } catch (HcpException e) {

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.upgrade;
 
-import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.KubernetesVersion;
@@ -27,6 +26,7 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.Changes;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.snapshot;
 
-import io.hcp.testbed.fake.FakeBucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +18,7 @@ import io.hcp.core.SnapshotFile;
 import io.hcp.core.SnapshotKey;
 import io.hcp.core.TenantRecovery;
 import io.hcp.testbed.fake.Crashed;
+import io.hcp.testbed.fake.FakeBucket;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.snapshot;
 
-import io.hcp.testbed.fake.FakeBucket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,6 +17,7 @@ import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.testbed.cluster.EncryptedPods;
 import io.hcp.testbed.cluster.UpgradedPods;
 import io.hcp.testbed.fake.Crashed;
+import io.hcp.testbed.fake.FakeBucket;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;

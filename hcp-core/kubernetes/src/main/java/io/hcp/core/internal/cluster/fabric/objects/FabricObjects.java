@@ -242,7 +242,8 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public void end(Lease lease, ClusterObject pod, Duration grace) {
-        Optional<ClusterObject> unused = delete(FabricLeases.check(lease), pod, Map.of("gracePeriodSeconds", grace.toSeconds()));
+        Optional<ClusterObject> unused =
+                delete(FabricLeases.check(lease), pod, Map.of("gracePeriodSeconds", grace.toSeconds()));
     }
 
     private Optional<ClusterObject> delete(Permit permit, ClusterObject object, Map<String, Object> options) {
