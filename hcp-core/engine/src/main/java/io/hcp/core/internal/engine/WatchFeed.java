@@ -1,7 +1,6 @@
 package io.hcp.core.internal.engine;
 
 import io.hcp.api.TenantEvent;
-import io.hcp.api.TenantEvent.Type;
 import io.hcp.api.TenantSummary;
 import io.hcp.core.internal.spec.LabelSelector;
 import java.util.ArrayDeque;
@@ -55,7 +54,7 @@ final class WatchFeed {
                 Reported now = new Reported(uid, tenant);
                 if (matches && !now.equals(before)) {
                     reported.put(tenant.name(), now);
-                    add(new TenantEvent(before == null ? Type.ADDED : Type.MODIFIED, tenant));
+                    add(new TenantEvent(before == null ? TenantEvent.Type.ADDED : TenantEvent.Type.MODIFIED, tenant));
                 }
             }
 
@@ -63,7 +62,7 @@ final class WatchFeed {
             public synchronized void gone(String name) {
                 Reported last = reported.remove(name);
                 if (last != null) {
-                    add(new TenantEvent(Type.DELETED, last.tenant()));
+                    add(new TenantEvent(TenantEvent.Type.DELETED, last.tenant()));
                 }
             }
         };
@@ -75,9 +74,9 @@ final class WatchFeed {
         }
         Deque<TenantEvent> events = pending.computeIfAbsent(
                 new Key(event.tenant().namespace(), event.tenant().name()), any -> new ArrayDeque<>());
-        if (event.type() == Type.MODIFIED
+        if (event.type() == TenantEvent.Type.MODIFIED
                 && !events.isEmpty()
-                && events.getLast().type() == Type.MODIFIED) {
+                && events.getLast().type() == TenantEvent.Type.MODIFIED) {
             events.removeLast(); // This bounds the memory that a slow listener needs.
         }
         events.add(event);

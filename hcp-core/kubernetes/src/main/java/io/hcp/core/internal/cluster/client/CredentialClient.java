@@ -57,7 +57,7 @@ record CredentialClient(NamespaceClient client, String tenant, String tenantUid)
             throw new InvalidSpecException(Problem.of(
                     "ValidityOutOfRange", "validFor", validFor, "use a duration from " + shortest + " to 30 days"));
         }
-        return Codecs.DURATION.write(validFor.withNanos(0));
+        return Codecs.DURATION.write(Duration.ofSeconds(validFor.toSeconds()));
     }
 
     private static InvalidSpecException unknownRole(String clusterRole) {

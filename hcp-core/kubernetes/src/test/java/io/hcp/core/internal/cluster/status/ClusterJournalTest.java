@@ -109,6 +109,21 @@ class ClusterJournalTest {
         }
 
         @Override
+        public ClusterObject createAsUser(ClusterObject object) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public ClusterObject replaceAsUser(ClusterObject object) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void deleteAsUser(ClusterObject object) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public ClusterObject replacePodStatus(ClusterObject pod) {
             throw new UnsupportedOperationException();
         }
