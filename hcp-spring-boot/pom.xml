@@ -13,17 +13,8 @@
   <properties>
     <automatic.module.name>io.hcp.spring</automatic.module.name>
     <spring-boot.version>4.2.1</spring-boot.version>
+    <micrometer.version>1.18.1</micrometer.version> <!-- as in that version of Spring Boot -->
   </properties>
-
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-observation</artifactId>
-        <version>${micrometer.version}</version>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
 
   <dependencies>
     <dependency>

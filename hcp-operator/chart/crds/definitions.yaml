@@ -3182,6 +3182,98 @@ spec:
                         - HealthAndJoining
                         type: string
                     type: object
+                  authorization:
+                    description: Authorization settings of the API server.
+                    properties:
+                      webhooks:
+                        description: Webhooks that authorize requests beside Node
+                          and RBAC, in the order of their calls.
+                        items:
+                          description: An authorization webhook.
+                          properties:
+                            name:
+                              description: Name of the webhook in the API server's
+                                metrics. Must be unique, and neither node nor rbac.
+                              maxLength: 253
+                              pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                              type: string
+                            secretName:
+                              description: Name of a Secret of type hcp.io/authorization
+                                with the key kubeconfig. Set either this or kubeconfigFile.
+                              maxLength: 253
+                              pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                              type: string
+                            kubeconfigFile:
+                              description: Absolute path of the webhook's kubeconfig
+                                in a volume that the API server mounts.
+                              type: string
+                            position:
+                              description: Whether the webhook is called before RBAC,
+                                where it can deny requests, or after it. Defaults
+                                to AfterRBAC.
+                              enum:
+                              - AfterRBAC
+                              - BeforeRBAC
+                              type: string
+                            failurePolicy:
+                              description: 'Decision if the webhook fails or does
+                                not answer. Defaults to NoOpinion: the next authorizer
+                                decides.'
+                              enum:
+                              - NoOpinion
+                              - Deny
+                              type: string
+                            timeout:
+                              description: Time limit of a call. Defaults to 3s.
+                              maxLength: 100
+                              pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                              type: string
+                              x-kubernetes-validations:
+                              - rule: duration(self) >= duration('1ms') && duration(self)
+                                  <= duration('30s')
+                                message: use a duration from 1ms to 30s
+                            authorizedTTL:
+                              description: How long an answer that allows a request
+                                is cached. Defaults to 5m; 0s disables the cache.
+                              maxLength: 100
+                              pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                              type: string
+                              x-kubernetes-validations:
+                              - rule: duration(self) >= duration('0s') && duration(self)
+                                  <= duration('24h')
+                                message: use a duration from 0s to 24h
+                            unauthorizedTTL:
+                              description: How long any other answer is cached. Defaults
+                                to 30s; 0s disables the cache.
+                              maxLength: 100
+                              pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                              type: string
+                              x-kubernetes-validations:
+                              - rule: duration(self) >= duration('0s') && duration(self)
+                                  <= duration('24h')
+                                message: use a duration from 0s to 24h
+                            subjectAccessReviewVersion:
+                              description: API version of the SubjectAccessReview
+                                that is sent. Defaults to v1.
+                              enum:
+                              - v1
+                              - v1beta1
+                              type: string
+                            matchConditions:
+                              description: CEL expressions over the variable request.
+                                The webhook is called only if all are true.
+                              items:
+                                type: string
+                              maxItems: 63
+                              type: array
+                              x-kubernetes-list-type: atomic
+                          required:
+                          - name
+                          type: object
+                        maxItems: 8
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
                   serviceAccountIssuer:
                     description: Issuer of ServiceAccount tokens, as an https URL.
                       Defaults to https://kubernetes.default.svc. followed by the
@@ -3390,6 +3482,18 @@ spec:
                     - Cluster
                     - Local
                     type: string
+                  ipFamilies:
+                    description: IP families of the Services of the API server and
+                      Konnectivity. Two require a dual-stack under cluster. The first
+                      cannot be changed. Defaults to the under cluster's primary family.
+                    items:
+                      enum:
+                      - IPv4
+                      - IPv6
+                      type: string
+                    maxItems: 2
+                    type: array
+                    x-kubernetes-list-type: atomic
                   serviceLabels:
                     additionalProperties:
                       type: string
@@ -3488,6 +3592,10 @@ spec:
                     - rule: self.map(c, cidr(c)) == oldSelf.map(c, cidr(c))
                       message: 'keep the current value: the field is immutable; to
                         use another value, create a new tenant'
+                  allocateNodeCidrs:
+                    description: Whether the controller manager gives each node a
+                      part of podCidrs. Defaults to true.
+                    type: boolean
                   clusterDomain:
                     description: DNS domain of the tenant cluster. Defaults to cluster.local.
                       Cannot be changed.
@@ -4875,6 +4983,44 @@ spec:
                         description: Whether CoreDNS runs in the tenant cluster. Defaults
                           to false.
                         type: boolean
+                      tolerations:
+                        description: Taints that CoreDNS tolerates, in addition to
+                          CriticalAddonsOnly.
+                        items:
+                          description: A toleration for matching node taints.
+                          properties:
+                            key:
+                              description: Taint key to match. If unset, all keys
+                                match, and the operator must be Exists.
+                              type: string
+                            operator:
+                              description: Operator that relates the key to the value.
+                                Defaults to Equal.
+                              enum:
+                              - Equal
+                              - Exists
+                              type: string
+                            value:
+                              description: Taint value to match. Not allowed with
+                                operator Exists.
+                              type: string
+                            effect:
+                              description: Taint effect to match. Defaults to all
+                                effects.
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            tolerationSeconds:
+                              description: Number of seconds for which the taint is
+                                tolerated. Defaults to forever. Allowed only with
+                                effect NoExecute.
+                              format: int64
+                              type: integer
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   kubeProxy:
                     description: kube-proxy add-on, which routes Service traffic on
@@ -4884,6 +5030,44 @@ spec:
                         description: Whether kube-proxy runs on every node. Defaults
                           to false.
                         type: boolean
+                      tolerations:
+                        description: Tolerations of kube-proxy. By default, all taints
+                          are tolerated.
+                        items:
+                          description: A toleration for matching node taints.
+                          properties:
+                            key:
+                              description: Taint key to match. If unset, all keys
+                                match, and the operator must be Exists.
+                              type: string
+                            operator:
+                              description: Operator that relates the key to the value.
+                                Defaults to Equal.
+                              enum:
+                              - Equal
+                              - Exists
+                              type: string
+                            value:
+                              description: Taint value to match. Not allowed with
+                                operator Exists.
+                              type: string
+                            effect:
+                              description: Taint effect to match. Defaults to all
+                                effects.
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            tolerationSeconds:
+                              description: Number of seconds for which the taint is
+                                tolerated. Defaults to forever. Allowed only with
+                                effect NoExecute.
+                              format: int64
+                              type: integer
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   metricsServer:
                     description: metrics-server add-on, which provides pod and node
@@ -4893,6 +5077,43 @@ spec:
                         description: Whether metrics-server runs in the tenant cluster.
                           Defaults to false.
                         type: boolean
+                      tolerations:
+                        description: Tolerations of metrics-server.
+                        items:
+                          description: A toleration for matching node taints.
+                          properties:
+                            key:
+                              description: Taint key to match. If unset, all keys
+                                match, and the operator must be Exists.
+                              type: string
+                            operator:
+                              description: Operator that relates the key to the value.
+                                Defaults to Equal.
+                              enum:
+                              - Equal
+                              - Exists
+                              type: string
+                            value:
+                              description: Taint value to match. Not allowed with
+                                operator Exists.
+                              type: string
+                            effect:
+                              description: Taint effect to match. Defaults to all
+                                effects.
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            tolerationSeconds:
+                              description: Number of seconds for which the taint is
+                                tolerated. Defaults to forever. Allowed only with
+                                effect NoExecute.
+                              format: int64
+                              type: integer
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
                     type: object
                   konnectivity:
                     description: Konnectivity add-on, a tunnel from the API servers
@@ -5051,6 +5272,13 @@ spec:
                             x-kubernetes-list-type: atomic
                         type: object
                     type: object
+                  imagePullSecrets:
+                    description: Names of the Secrets in namespace kube-system of
+                      the tenant cluster with which nodes pull the images of all add-ons.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   manifests:
                     description: Additional manifests to apply to the tenant cluster,
                       in this order, once its API server is available.
@@ -6359,6 +6587,13 @@ spec:
                 x-kubernetes-validations:
                 - rule: duration(self) >= duration('1m') && duration(self) <= duration('720h')
                   message: use a duration from 1m to 720h
+              recipient:
+                description: Public key (age recipient). If set, the credential is
+                  also delivered in status.encrypted, for clients that may not read
+                  Secrets.
+                maxLength: 4000
+                pattern: '^(?:age1[a-z0-9]+)$'
+                type: string
             required:
             - tenant
             type: object
@@ -6383,6 +6618,10 @@ spec:
                 type: string
               secretName:
                 description: Name of the Secret that contains the credential.
+                type: string
+              encrypted:
+                description: Entries of the Secret as a JSON object, encrypted with
+                  age for spec.recipient, in Base64.
                 type: string
               expiresAt:
                 description: Time at which the credential expires.
@@ -6480,6 +6719,13 @@ spec:
                 x-kubernetes-validations:
                 - rule: duration(self) >= duration('10m') && duration(self) <= duration('720h')
                   message: use a duration from 10m to 720h
+              recipient:
+                description: Public key (age recipient). If set, the credential is
+                  also delivered in status.encrypted, for clients that may not read
+                  Secrets.
+                maxLength: 4000
+                pattern: '^(?:age1[a-z0-9]+)$'
+                type: string
               clusterRole:
                 default: cluster-admin
                 description: ClusterRole in the tenant cluster that the kubeconfig
@@ -6511,6 +6757,10 @@ spec:
                 type: string
               secretName:
                 description: Name of the Secret that contains the credential.
+                type: string
+              encrypted:
+                description: Entries of the Secret as a JSON object, encrypted with
+                  age for spec.recipient, in Base64.
                 type: string
               expiresAt:
                 description: Time at which the credential expires.

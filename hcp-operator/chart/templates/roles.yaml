@@ -332,6 +332,46 @@ rules:
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
+  name: hcp-operator-client
+  labels:
+    app.kubernetes.io/managed-by: hcp
+  annotations:
+    hcp.io/crd-revision: '12'
+rules:
+- apiGroups:
+  - hcp.io
+  resources:
+  - tenantcontrolplanes
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - update
+  - delete
+- apiGroups:
+  - hcp.io
+  resources:
+  - tenantsnapshots
+  - tenantoperations
+  verbs:
+  - get
+  - list
+  - create
+- apiGroups:
+  - hcp.io
+  resources:
+  - tenantjointokens
+  - tenantkubeconfigs
+  verbs:
+  - get
+  - list
+  - create
+  - delete
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
   name: hcp-operator-view
   labels:
     app.kubernetes.io/managed-by: hcp

@@ -173,8 +173,8 @@ class PlatformApiIT {
     void watch_withoutAccessToSecrets_followsAnotherClientAcrossARestart() throws InterruptedException {
         BlockingQueue<TenantEvent> events = new LinkedBlockingQueue<>();
         try (KubernetesClient restricted = withRole("hcp-client");
-                OperatorClient client = OperatorClient.using(restricted, NAMESPACE);
-                TenantWatch unused = client.watch("watched", events::add)) {
+                OperatorClient client = OperatorClient.using(restricted, NAMESPACE)) {
+            TenantWatch unused = client.watch("watched", events::add);
             assertThatThrownBy(() -> restricted.secrets().inNamespace(NAMESPACE).list())
                     .hasMessageContaining("forbidden");
 

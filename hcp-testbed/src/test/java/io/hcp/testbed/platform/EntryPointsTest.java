@@ -67,7 +67,7 @@ class EntryPointsTest extends OnFakeCluster {
     @Test
     void apply_planOfARotation_rotatesOnce() {
         hcp.create(ACME).awaitReady(LIMIT);
-        Plan plan = hcp.rotations().plan("acme", Rotation.revoking(RotatedKey.values()[0]));
+        Plan plan = hcp.rotations().plan("acme", Rotation.revoking(RotatedKey.SERVICE_ACCOUNT_KEY));
 
         hcp.apply(plan).awaitReady(LIMIT);
 

@@ -177,7 +177,7 @@ class OperatorClientTest extends OnFakeCluster {
         String snapshot = acme.snapshot(KEY.recipient()).await(LIMIT).name();
         acme.restore(snapshot, "identity").await(LIMIT);
         acme.upgrade(Upgrade.to("1.36.3")).await(LIMIT);
-        acme.rotate(Rotation.revoking(RotatedKey.values()[0])).await(LIMIT);
+        acme.rotate(Rotation.revoking(RotatedKey.SERVICE_ACCOUNT_KEY)).await(LIMIT);
 
         assertThat(acme.awaitReady(LIMIT).version()).contains(KubernetesVersion.parse("1.36.3"));
         assertThat(acme.operations())

@@ -60,13 +60,13 @@ class WatchTest extends BothBackends {
     void watch_withASelector_followsLabelsInAllNamespaces() {
         TenantHandle acme = client.create(ACME.withLabel("tier", "gold"));
         TenantHandle globex = client.create(tenant("globex").withNamespace("other"));
-        try (TenantWatch unused = client.watch("tier=gold", events::add)) {
-            cluster.settle();
-            globex.update(spec -> spec.withLabel("tier", "gold"));
-            cluster.settle();
-            acme.update(spec -> spec.withLabels(Map.of()));
-            cluster.settle();
-        }
+        TenantWatch watch = client.watch("tier=gold", events::add);
+        cluster.settle();
+        globex.update(spec -> spec.withLabel("tier", "gold"));
+        cluster.settle();
+        acme.update(spec -> spec.withLabels(Map.of()));
+        cluster.settle();
+        watch.close();
         globex.delete();
         cluster.settle();
 
@@ -105,8 +105,8 @@ class WatchTest extends BothBackends {
         BlockingQueue<TenantEvent> queue = new LinkedBlockingQueue<>();
         HostedControlPlanes owner = on(On.LOCAL);
         owner.create(ACME).awaitReady(LIMIT);
-        try (HostedControlPlanes reader = InMemoryControlPlanes.open(machine);
-                TenantWatch unused = reader.watch("", queue::add)) {
+        try (HostedControlPlanes reader = InMemoryControlPlanes.open(machine)) {
+            TenantWatch unused = reader.watch("", queue::add);
             assertThat(queue.take().tenant())
                     .returns(true, TenantSummary::ready)
                     .returns(TenantSummary.Phase.READY, TenantSummary::phase)

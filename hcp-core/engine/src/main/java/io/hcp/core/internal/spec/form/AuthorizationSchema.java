@@ -98,7 +98,8 @@ public final class AuthorizationSchema {
             List.of(Field.collection(
                     "webhooks",
                     "Webhooks that authorize requests beside Node and RBAC, in the order of their calls.",
-                    CollectionCodecs.list(WEBHOOK).limited(all -> all.maxItems(MAX_WEBHOOKS)),
+                    CollectionCodecs.list(WEBHOOK.withDescription("An authorization webhook."))
+                            .limited(all -> all.maxItems(MAX_WEBHOOKS)),
                     KubernetesProfile::authorizationWebhooks,
                     (b, all) -> b.authorizationWebhooks(all))));
 
