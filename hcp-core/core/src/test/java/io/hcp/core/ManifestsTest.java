@@ -361,6 +361,8 @@ class ManifestsTest {
         assertThat(tenant)
                 .isEqualTo(TenantControlPlane.builder()
                         .name("acme")
+                        .namespace("tenants")
+                        .putLabel("team", "blue")
                         .kubernetesVersion("1.36.3")
                         .kubernetes(kubernetes -> kubernetes.featureGates(Map.of("HPAScaleToZero", true)))
                         .build());
