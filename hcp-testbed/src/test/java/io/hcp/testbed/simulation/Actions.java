@@ -10,7 +10,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /** Executes the steps of a history. */
-record Actions(UnderWorld world, Calls calls, Commands commands, NodeFaults nodes, Model model) {
+record Actions(UnderWorld world, Calls calls, Commands commands, NodeFaults nodes, LabelUpdates updates, Model model) {
     /** The step had no object to act on. */
     static final String NOTHING = "nothing";
 
@@ -63,6 +63,7 @@ record Actions(UnderWorld world, Calls calls, Commands commands, NodeFaults node
             case ADOPTION -> calls.adoption(process, choice);
             case ENCRYPT -> commands.encrypt(choice);
             case NODE_FAULT -> nodes.inject(choice, process, model);
+            case UPDATE -> updates.update(process, choice);
             case BUCKET -> calls.snapshot(process);
         };
     }

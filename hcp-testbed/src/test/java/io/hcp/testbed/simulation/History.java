@@ -1,5 +1,6 @@
 package io.hcp.testbed.simulation;
 
+import java.util.Set;
 import io.hcp.api.model.DeletionPolicy;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
 
     /** Long enough for a rotation to finish. */
     private static final int AFTER_ROTATION = 180_000;
+
+    private static final Set<Action> ADDED_AT_THE_END = Set.of(Action.OLDER_OBJECT, Action.NODE_FAULT, Action.UPDATE);
 
     enum Store {
         ONE_MEMBER,
@@ -100,7 +103,9 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         /** Like {@link #OLDER_COPY}, for the objects other than the custom resource and the Secrets. */
         OLDER_OBJECT,
         /** See {@link NodeFaults}. Only a history with this action has nodes. */
-        NODE_FAULT
+        NODE_FAULT,
+        /** See {@link LabelUpdates}. */
+        UPDATE
     }
 
     /**
@@ -117,8 +122,7 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         List<Action> actions = new ArrayList<>(
                 List.of(Action.APPLY, Action.KUBECTL_APPLY, Action.FAULT, Action.FAULT, Action.CHANGE_FEATURE));
         Stream.of(Action.values())
-                .filter(action ->
-                        action != Action.OLDER_OBJECT && action != Action.NODE_FAULT && random.nextInt(3) == 0)
+                .filter(action -> !ADDED_AT_THE_END.contains(action) && random.nextInt(3) == 0)
                 .forEach(actions::add);
         if (actions.contains(Action.OLDER_COPY)) {
             // A copy is older only if something has changed since.
@@ -139,7 +143,7 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                 seed,
                 store,
                 policy,
-                Stream.of(steps.stream(), olderObjects(seed, actions), nodeFaults(seed, actions))
+                Stream.of(steps.stream(), olderObjects(seed, actions), nodeFaults(seed, actions), updates(seed, actions))
                         .flatMap(part -> part)
                         .toList());
     }
@@ -162,6 +166,13 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         Random random = new Random(new SplittableRandom(seed).split().split().nextLong());
         return IntStream.range(0, seed % 5 == 0 ? 6 : 0)
                 .mapToObj(i -> step(i % 2 == 0 ? Action.NODE_FAULT : oneOf(actions, random), random));
+    }
+
+    /** Returns further steps for a quarter of the seeds, like {@link #olderObjects}. */
+    private static Stream<Step> updates(long seed, List<Action> actions) {
+        Random random = new Random(new SplittableRandom(seed).split().split().split().nextLong());
+        return IntStream.range(0, seed % 4 == 3 ? 6 : 0)
+                .mapToObj(i -> step(i % 3 == 1 ? oneOf(actions, random) : Action.UPDATE, random));
     }
 
     private static Step step(Action action, Random random) {

@@ -1,5 +1,7 @@
 package io.hcp.testbed.simulation;
 
+import io.hcp.core.OperatorClient;
+import java.util.List;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAuth;
@@ -76,6 +78,7 @@ final class SimulatedProcess {
     private final Random random;
     private final Trace trace;
     private final HostedControlPlanes hcp;
+    private final OperatorClient client;
     private final Map<Long, Fault> faults = new HashMap<>();
     private long requests;
     private long untilSuspension = -1;
@@ -95,7 +98,9 @@ final class SimulatedProcess {
         this.time = new ScheduledTime(scheduler, cluster);
         this.random = random;
         this.trace = trace;
-        this.hcp = HostedControlPlanes.on(new ClusterBackend(intercept(UnderCluster.class, cluster), time, random));
+        ClusterBackend backend = new ClusterBackend(intercept(UnderCluster.class, cluster), time, random);
+        this.hcp = HostedControlPlanes.on(backend);
+        this.client = OperatorClient.on(List.of(backend));
         time.later(Duration.ZERO, () -> {
             snapshots.maintain(hcp);
             deliverEvents();
@@ -116,6 +121,10 @@ final class SimulatedProcess {
                 trace.note("refused: " + e.getMessage());
             }
         });
+    }
+
+    OperatorClient client() {
+        return client;
     }
 
     void inject(Fault fault, int afterRequests) {

@@ -99,7 +99,7 @@ public final class Simulation {
         createNeighbour(platform);
         Model model = new Model(world, snapshots, trace, databases, history.store());
         Actions actions = new Actions(
-                world, new Calls(platform, model, snapshots), new Commands(world, platform, model), nodes, model);
+                world, new Calls(platform, model, snapshots), new Commands(world, platform, model), nodes, new LabelUpdates(world, trace), model);
         if (history.store() == History.Store.ADOPTED) {
             adopt(platform, model, actions);
         } else {
@@ -126,6 +126,7 @@ public final class Simulation {
         world.breakPods(pod -> false);
         converge(model, actions);
         model.checkAtTheEnd();
+        actions.updates().requireNoneLost(history);
         if (history.has(History.Action.OLDER_OBJECT)) {
             actions.commands().objectBackups().requireRepaired();
         }

@@ -43,6 +43,15 @@ class SimulationTest {
         assertThat(result.trace().counts()).containsKey(event);
     }
 
+    @Test
+    void history_withUpdates_hasAcknowledgedOnes() {
+        Simulation.Result result =
+                Simulation.run(History.parse("1,SHARED,RETAIN,UPDATE:1:0,UPDATE:2:0,KUBECTL_APPLY:3:300,UPDATE:4097:0"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.trace().counts()).containsKey("update acknowledged");
+    }
+
     /** Both histories break an invariant if the rotation does not wait for terminating replicas. */
     @ParameterizedTest
     @CsvSource({"3, node-2 is lost", "7, are lost together"})
