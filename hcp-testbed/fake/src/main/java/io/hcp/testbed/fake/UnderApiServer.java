@@ -70,10 +70,9 @@ final class UnderApiServer {
         requireStayingNamespace(object);
         ClusterObject identified = object.with("uid-" + entries.next(), "metadata", "uid");
         // Secrets have no generation: a change of their data shows only in the resource version.
-        return admission.apply(defaults.apply(
-                object.kind().equals(Kind.SECRET)
-                        ? identified.with(time.instant().toString(), "metadata", "creationTimestamp")
-                        : identified.with(1L, "metadata", "generation")));
+        ClusterObject dated = identified.with(time.instant().toString(), "metadata", "creationTimestamp");
+        return admission.apply(
+                defaults.apply(object.kind().equals(Kind.SECRET) ? dated : dated.with(1L, "metadata", "generation")));
     }
 
     private void requireStayingNamespace(ClusterObject object) {
