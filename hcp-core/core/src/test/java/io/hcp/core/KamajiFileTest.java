@@ -98,7 +98,7 @@ class KamajiFileTest {
         Conversion conversion = Manifests.fromKamaji(BLUE + "  \"a\\nb: c\\u2028d: e\\rf: g\": 1\n");
 
         assertThat(Manifests.read(conversion.toYaml()))
-                .isEqualTo(conversion.tenants().get(0));
+                .isEqualTo(conversion.tenants().get(0).withNamespace("team"));
     }
 
     @ParameterizedTest

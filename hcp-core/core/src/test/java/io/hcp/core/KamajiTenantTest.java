@@ -58,7 +58,8 @@ class KamajiTenantTest {
             Conversion conversion = Manifests.fromKamaji(new String(file.readAllBytes(), StandardCharsets.UTF_8));
 
             Goldens.assertMatches(KamajiTenantTest.class, "kamaji-tenant-converted.yaml", conversion.toYaml());
-            assertThat(Manifests.read(conversion.toYaml())).isEqualTo(tenant(conversion));
+            assertThat(Manifests.read(conversion.toYaml()))
+                    .isEqualTo(tenant(conversion).withNamespace("team"));
         }
     }
 

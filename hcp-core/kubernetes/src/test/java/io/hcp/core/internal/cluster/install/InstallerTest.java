@@ -50,6 +50,7 @@ class InstallerTest {
                         "create hcp-tenants",
                         "create hcp-usage",
                         "create hcp-databases",
+                        "create hcp-client",
                         "create hcp-view",
                         "create hcp-edit");
         assertThat(cluster.servedAfter).isZero();
@@ -59,7 +60,7 @@ class InstallerTest {
     void install_withNamespacePolicy_makesItLast() {
         Installer more = new Installer(cluster, new VirtualTime(), NamespacePolicy.objects());
 
-        assertThat(more.plan().changes().stream().skip(13).map(Change::toString))
+        assertThat(more.plan().changes().stream().skip(14).map(Change::toString))
                 .containsExactly(
                         "create ValidatingAdmissionPolicy hcp-namespaces-with-data",
                         "create ValidatingAdmissionPolicyBinding hcp-namespaces-with-data-binding");
