@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - ''
@@ -76,7 +76,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io
@@ -348,7 +348,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - ''
@@ -365,7 +365,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io
@@ -407,7 +407,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io
@@ -433,7 +433,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5578,7 +5578,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6079,7 +6079,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6201,7 +6201,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6413,7 +6413,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6523,7 +6523,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6655,7 +6655,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 spec:
   group: hcp.io
   scope: Namespaced

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - ''
@@ -49,7 +49,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io
@@ -320,7 +320,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - ''
@@ -336,7 +336,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io
@@ -377,7 +377,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io
@@ -402,7 +402,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '12'
+    hcp.io/crd-revision: '13'
 rules:
 - apiGroups:
   - hcp.io

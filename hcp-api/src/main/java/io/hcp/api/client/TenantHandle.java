@@ -124,6 +124,6 @@ public interface TenantHandle {
     /** Requests a restore to a point in time, which needs a CloudNativePG datastore with a backup. */
     SubmittedOperation restore(Instant moment);
 
-    /** Returns the snapshots and operations that any client has requested for a tenant of this name, oldest first. */
+    /** Returns the snapshots and operations that any client has requested for this tenant since its creation, oldest first. */
     List<SubmittedOperation> operations();
 }

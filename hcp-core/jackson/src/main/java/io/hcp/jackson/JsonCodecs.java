@@ -3,6 +3,8 @@ package io.hcp.jackson;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.Operation;
 import io.hcp.api.SharedDataStore;
+import io.hcp.api.client.SubmittedOperation;
+import io.hcp.api.client.TenantHandle;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.EtcdIdentity;
@@ -18,6 +20,7 @@ import io.hcp.core.internal.spec.form.PlanDocument;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
@@ -43,6 +46,12 @@ final class JsonCodecs {
                 target,
                 SharedDataStore.class,
                 store -> withStatus(DataStoreSchema.DATA_STORE.write(store.spec()), store.status()));
+        add(target, TenantHandle.class, TenantHandle::summary);
+        add(
+                target,
+                SubmittedOperation.class,
+                operation -> new TreeMap<>(
+                        Map.of("name", operation.name(), "type", operation.type(), "status", operation.status())));
         add(target, Plan.class, PlanDocument::write);
         add(target, Operation.class, Operation::report);
         add(target, HcpException.class, JsonCodecs::failure);

@@ -15,6 +15,7 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.lang.reflect.TypeVariable;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -84,7 +85,7 @@ final class Samples {
             }
             return container((Class<?>) generic.getRawType(), inner);
         }
-        Class<?> plain = (Class<?>) type;
+        Class<?> plain = type instanceof TypeVariable<?> ? String.class : (Class<?>) type;
         if (Set.of(ControlPlane.class, Operation.class, SharedDataStore.class).contains(plain)) {
             return handle(plain);
         }

@@ -48,6 +48,18 @@ class FakeClusterTest extends OnFakeCluster {
     }
 
     @Test
+    void settle_whileTheOperatorRetriesManyTenants_returns() {
+        for (int i = 0; i < 5; i++) {
+            tenants.breakPods("t" + i);
+            client.create(tenant("t" + i));
+        }
+
+        cluster.settle();
+
+        assertThat(client.summaries("")).hasSize(5).noneMatch(TenantSummary::ready);
+    }
+
+    @Test
     void apiOutage_failsCallsUntilItEnds() {
         cluster.setApiAvailable(false);
         assertFails(ErrorKind.TIMEOUT, "not answered", () -> client.create(ACME));

@@ -127,6 +127,16 @@ class MetadataTest extends BothBackends {
                 .isEmpty();
     }
 
+    @Test
+    void manifest_withUnquotedLabelValues_isStillRead() {
+        assertThat(Manifests.read("""
+                        apiVersion: hcp.io/v1alpha1
+                        kind: TenantControlPlane
+                        metadata: {name: acme, labels: {version: 1, beta: true}}
+                        spec: {kubernetes: {version: 1.35.4}}
+                        """).labels()).isEqualTo(Map.of("version", "1", "beta", "true"));
+    }
+
     @ParameterizedTest
     @EnumSource
     void create_invalidMetadata_namesTheKey(On backend) {

@@ -158,6 +158,24 @@ class OperatorClientTest extends OnFakeCluster {
     }
 
     @Test
+    void joinToken_whereNoMachineCanJoin_isRefusedAtOnce() {
+        TenantHandle acme = ready(ACME.withControlPlane(
+                c -> c.controllerManager(manager -> manager.putExtraArg("controllers", "*,-bootstrapsigner"))));
+
+        assertFails(ErrorKind.BLOCKED, "bootstrapsigner", () -> acme.joinToken(Duration.ofHours(1)));
+    }
+
+    @Test
+    void operations_ofAPredecessor_areNotListed() {
+        TenantHandle first = ready(ACME);
+        first.snapshot(KEY.recipient()).await(LIMIT);
+        first.delete();
+        first.awaitDeleted(LIMIT);
+
+        assertThat(ready(ACME).operations()).isEmpty();
+    }
+
+    @Test
     void kubeconfig_notIssuedInTime_isNeverIssued() {
         TenantHandle acme = ready(ACME);
         cluster.stopOperator();

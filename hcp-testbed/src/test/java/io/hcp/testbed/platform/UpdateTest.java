@@ -1,13 +1,19 @@
 package io.hcp.testbed.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.hcp.api.ControlPlane;
+import io.hcp.api.Operation;
+import io.hcp.api.TenantSummary;
 import io.hcp.api.client.TenantHandle;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.ComponentProfile;
+import io.hcp.api.model.ComputeResources;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.ExposureType;
+import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.Quantity;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
@@ -129,6 +135,111 @@ class UpdateTest extends BothBackends {
 
         assertThat(changed.apiServer().resources().limits().memory()).contains(Quantity.parse("80Gi"));
         assertThat(changed.scheduler().resources().limits().memory()).contains(Quantity.parse("9Gi"));
+    }
+
+    @Test
+    void update_anotherClientWritesTheSameResult_countsBoth() {
+        hcp.create(ACME).awaitReady(LIMIT);
+        AtomicBoolean first = new AtomicBoolean(true);
+
+        hcp.update("acme", spec -> {
+            if (first.getAndSet(false)) {
+                client.get("acme").orElseThrow().update(UpdateTest::count);
+            }
+            return count(spec);
+        });
+
+        assertThat(stored("acme").annotations()).containsEntry("count", "2");
+    }
+
+    /** How a tenant is created and updated. A tenant that the library has created has its defaults in the spec. */
+    enum Way {
+        LIBRARY,
+        CLIENT,
+        CLIENT_AFTER_LIBRARY
+    }
+
+    private void create(Way way, TenantControlPlane spec) {
+        if (way == Way.CLIENT) {
+            client.create(spec).awaitReady(LIMIT);
+        } else {
+            hcp.create(spec).awaitReady(LIMIT);
+        }
+    }
+
+    private TenantControlPlane update(Way way, UnaryOperator<TenantControlPlane> change) {
+        if (way == Way.LIBRARY) {
+            hcp.update("acme", change).awaitReady(LIMIT);
+        } else {
+            client.get("acme").orElseThrow().update(change).awaitReady(LIMIT);
+        }
+        return client.get("acme").orElseThrow().spec();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void update_toANodePort_movesKonnectivityToo(Way way) {
+        create(way, ACME.withAddons(a -> a.konnectivity(true)));
+
+        TenantControlPlane moved = update(
+                way,
+                spec -> spec.withNetworkProfile(n -> n.exposure(ExposureType.NODE_PORT)
+                        .address("198.51.100.7")
+                        .port(31443)));
+
+        assertThat(moved.addons().konnectivityAddress()).contains(IpAddress.parse("198.51.100.7"));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void update_konnectivityOffAndOn_doesNotAskForTheReleasedAddress(Way way) {
+        create(way, ACME.withAddons(a -> a.konnectivity(true)));
+        assertThat(update(way, spec -> spec.withAddons(a -> a.konnectivity(false)))
+                        .addons()
+                        .konnectivityAddress())
+                .isEmpty();
+        hcp.create(tenant("globex")).awaitReady(LIMIT);
+
+        assertThat(update(way, spec -> spec.withAddons(a -> a.konnectivity(true)))
+                        .addons()
+                        .konnectivityAddress())
+                .isPresent()
+                .isNotEqualTo(stored("globex").networkProfile().address());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void update_limitBelowTheDefaultRequest_lowersTheRequest(Way way) {
+        create(way, ACME);
+
+        TenantControlPlane limited = update(
+                way,
+                spec -> spec.withControlPlane(c -> c.apiServer(spec.controlPlane()
+                        .apiServer()
+                        .withResources(spec.controlPlane()
+                                .apiServer()
+                                .resources()
+                                .withLimits(ComputeResources.builder()
+                                        .memory("200Mi")
+                                        .build())))));
+
+        assertThat(limited.controlPlane().apiServer().resources().requests().memory())
+                .contains(Quantity.parse("200Mi"));
+    }
+
+    @Test
+    void update_ofALabelWhileTheTenantIsDown_waitsForNothingAndHidesNothing() {
+        hcp.create(ACME).awaitReady(LIMIT);
+        tenants.breakPods("acme");
+        cluster.settle();
+
+        Operation labelling =
+                hcp.update("acme", spec -> spec.withLabel("a", "b")).operation().orElseThrow();
+
+        assertThat(labelling.await(LIMIT).plan().steps()).hasSize(1);
+        assertThat(hcp.summaries("a=b"))
+                .extracting(TenantSummary::phase, TenantSummary::ready)
+                .containsExactly(tuple(TenantSummary.Phase.BLOCKED, false));
     }
 
     @Test

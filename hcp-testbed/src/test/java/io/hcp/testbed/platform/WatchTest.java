@@ -3,6 +3,7 @@ package io.hcp.testbed.platform;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hcp.api.Condition;
 import io.hcp.api.TenantEvent;
 import io.hcp.api.TenantSummary;
 import io.hcp.api.TenantWatch;
@@ -54,6 +55,23 @@ class WatchTest extends BothBackends {
         cluster.settle();
 
         assertThat(arrivalsAndDepartures()).containsExactly("ADDED acme", "DELETED acme");
+    }
+
+    @Test
+    void summary_refusedSpecAndNoReadyReplica_isNotReady() {
+        TenantHandle acme = client.create(ACME);
+        acme.awaitReady(LIMIT);
+        acme.update(spec -> spec.withNetworkProfile(network -> network.addNamedCertificate("missing")));
+        cluster.settle();
+        assertThat(acme.summary().ready()).isTrue();
+
+        tenants.breakPods("acme");
+        cluster.advance(Duration.ofMinutes(10));
+
+        assertThat(acme.summary().ready()).isFalse();
+        assertThat(acme.summary().condition(Condition.READY))
+                .map(Condition::status)
+                .contains(Condition.Status.FALSE);
     }
 
     @Test

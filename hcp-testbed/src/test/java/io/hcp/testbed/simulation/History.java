@@ -1,11 +1,11 @@
 package io.hcp.testbed.simulation;
 
-import java.util.Set;
 import io.hcp.api.model.DeletionPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -143,7 +143,11 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                 seed,
                 store,
                 policy,
-                Stream.of(steps.stream(), olderObjects(seed, actions), nodeFaults(seed, actions), updates(seed, actions))
+                Stream.of(
+                                steps.stream(),
+                                olderObjects(seed, actions),
+                                nodeFaults(seed, actions),
+                                updates(seed, actions))
                         .flatMap(part -> part)
                         .toList());
     }
@@ -170,7 +174,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
 
     /** Returns further steps for a quarter of the seeds, like {@link #olderObjects}. */
     private static Stream<Step> updates(long seed, List<Action> actions) {
-        Random random = new Random(new SplittableRandom(seed).split().split().split().nextLong());
+        Random random =
+                new Random(new SplittableRandom(seed).split().split().split().nextLong());
         return IntStream.range(0, seed % 4 == 3 ? 6 : 0)
                 .mapToObj(i -> step(i % 3 == 1 ? oneOf(actions, random) : Action.UPDATE, random));
     }

@@ -1,18 +1,17 @@
 package io.hcp.testbed.simulation;
 
-import io.hcp.testbed.fake.UnderWorld;
-import java.util.function.UnaryOperator;
-import java.util.TreeMap;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.Random;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.Map;
-import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.api.ControlPlane;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.testbed.fake.UnderWorld;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Updates of the tenant that each add a label of their own, so that a lost update is visible. */
 final class LabelUpdates {
@@ -39,7 +38,9 @@ final class LabelUpdates {
         UnaryOperator<TenantControlPlane> change = spec -> {
             uid.set(tenant().flatMap(ClusterObject::uid));
             TenantControlPlane labelled = spec.withLabel(label, "");
-            return rolls ? labelled.withNetworkProfile(network -> network.addCertSan(label + ".example.com")) : labelled;
+            return rolls
+                    ? labelled.withNetworkProfile(network -> network.addCertSan(label + ".example.com"))
+                    : labelled;
         };
         process.call(hcp -> {
             if (byClient) {

@@ -1,7 +1,5 @@
 package io.hcp.testbed.simulation;
 
-import io.hcp.core.OperatorClient;
-import java.util.List;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAuth;
@@ -12,6 +10,7 @@ import io.hcp.api.etcd.EtcdKeys;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlConnector;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.OperatorClient;
 import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -32,6 +31,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;

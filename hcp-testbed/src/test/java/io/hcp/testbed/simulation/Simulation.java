@@ -99,7 +99,12 @@ public final class Simulation {
         createNeighbour(platform);
         Model model = new Model(world, snapshots, trace, databases, history.store());
         Actions actions = new Actions(
-                world, new Calls(platform, model, snapshots), new Commands(world, platform, model), nodes, new LabelUpdates(world, trace), model);
+                world,
+                new Calls(platform, model, snapshots),
+                new Commands(world, platform, model),
+                nodes,
+                new LabelUpdates(world, trace),
+                model);
         if (history.store() == History.Store.ADOPTED) {
             adopt(platform, model, actions);
         } else {

@@ -45,8 +45,8 @@ class SimulationTest {
 
     @Test
     void history_withUpdates_hasAcknowledgedOnes() {
-        Simulation.Result result =
-                Simulation.run(History.parse("1,SHARED,RETAIN,UPDATE:1:0,UPDATE:2:0,KUBECTL_APPLY:3:300,UPDATE:4097:0"));
+        Simulation.Result result = Simulation.run(
+                History.parse("1,SHARED,RETAIN,UPDATE:1:0,UPDATE:2:0,KUBECTL_APPLY:3:300,UPDATE:4097:0"));
 
         assertThat(result.violation()).isEmpty();
         assertThat(result.trace().counts()).containsKey("update acknowledged");

@@ -160,11 +160,12 @@ final class CooperativeTime implements Time {
                                 !thread.equals(Thread.currentThread()) && thread.getState() == Thread.State.RUNNABLE);
     }
 
-    /** Lets time pass until no background task is left, except that of this thread. */
-    synchronized void finishTasks() {
+    /** Lets time pass until no background task is left except that of this thread, or until the limit has passed. */
+    synchronized void finishTasks(Duration limit) {
+        long deadline = nanoTime() + limit.toNanos();
         do {
             pause(STEP);
-        } while (tasks > ownTasks());
+        } while (tasks > ownTasks() && nanoTime() < deadline);
     }
 
     @Override

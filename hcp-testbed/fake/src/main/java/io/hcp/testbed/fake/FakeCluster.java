@@ -45,6 +45,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class FakeCluster implements AutoCloseable {
     private static final Duration REACTION = Duration.ofMinutes(1);
+    private static final Duration LONGEST_OPERATION = Duration.ofMinutes(15);
 
     private final Map<String, FakeNamespace> namespaces = new LinkedHashMap<>();
     private final List<FakeUnderCluster> processes = new CopyOnWriteArrayList<>();
@@ -122,7 +123,10 @@ public final class FakeCluster implements AutoCloseable {
         return time.instant();
     }
 
-    /** Lets the operator react to all changes so far, and returns when its work and all watch listeners are done. */
+    /**
+     * Lets the operator react to all changes so far, and returns when its work and all watch listeners are done. If the
+     * operator keeps retrying broken tenants, returns after about 15 simulated minutes.
+     */
     public void settle() {
         advance(REACTION);
     }
@@ -130,7 +134,7 @@ public final class FakeCluster implements AutoCloseable {
     /** Lets at least this much simulated time pass, and then waits like {@link #settle}. */
     public void advance(Duration duration) {
         time.pause(duration);
-        time.finishTasks();
+        time.finishTasks(LONGEST_OPERATION);
     }
 
     /** Sets whether the under cluster's API server responds. If not, requests fail with kind {@code TIMEOUT}. */

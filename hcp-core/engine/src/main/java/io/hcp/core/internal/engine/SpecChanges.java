@@ -3,7 +3,6 @@ package io.hcp.core.internal.engine;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.spec.DependentDefaults;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -30,7 +29,7 @@ public final class SpecChanges {
         return spec.withNamespace(Optional.empty());
     }
 
-    /** Returns a change that adjusts dependent defaults, and fails if it would rename or move the tenant. */
+    /** Returns a change that fails if it would rename the tenant or move it to another namespace. */
     public static UnaryOperator<TenantControlPlane> inPlace(
             UnaryOperator<TenantControlPlane> change, Optional<String> namespace) {
         return stored -> {
@@ -43,7 +42,7 @@ public final class SpecChanges {
                         "keep the name " + stored.name()
                                 + "; to copy a tenant, restore its snapshot under a new name"));
             }
-            return DependentDefaults.afterUpdate(stored, inNamespace(changed, namespace));
+            return inNamespace(changed, namespace);
         };
     }
 }

@@ -9,6 +9,7 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.execute.Execution;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.UpdatedSpec;
 import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
@@ -60,7 +61,8 @@ public final class Updates {
     }
 
     private Request request(String name, UnaryOperator<TenantControlPlane> change) {
-        return Request.update(name, SpecChanges.inPlace(change, backend.namespace()));
+        UnaryOperator<TenantControlPlane> checked = SpecChanges.inPlace(change, backend.namespace());
+        return Request.update(name, stored -> UpdatedSpec.adjust(stored, checked.apply(stored)));
     }
 
     /** Starts an update as soon as the tenant is free, and returns once the changed spec is stored. */

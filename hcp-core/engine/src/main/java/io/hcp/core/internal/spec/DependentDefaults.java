@@ -1,14 +1,12 @@
 package io.hcp.core.internal.spec;
 
 import io.hcp.api.model.NetworkProfile;
-import io.hcp.api.model.Quantity;
 import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Updates the assigned values that depend on a field which the user has changed with {@code kubectl}, such as the
@@ -20,16 +18,16 @@ import java.util.stream.Stream;
  */
 public record DependentDefaults(TenantControlPlane written, Optional<TenantControlPlane> previous) {
     /** Reads and writes the resources of one component. */
-    private record Resources(
+    record Resources(
             Function<TenantControlPlane, ResourceProfile> get,
             BiFunction<TenantControlPlane, ResourceProfile, TenantControlPlane> set) {}
 
-    private static final Resources ETCD = new Resources(
+    static final Resources ETCD = new Resources(
             spec -> spec.dataStore().etcd().resources(),
             (spec, value) -> spec.withDataStore(
                     spec.dataStore().withEtcd(spec.dataStore().etcd().withResources(value))));
 
-    private static final List<Resources> CONTROL_PLANE = List.of(
+    static final List<Resources> CONTROL_PLANE = List.of(
             new Resources(
                     spec -> spec.controlPlane().apiServer().resources(),
                     (spec, value) -> spec.withControlPlane(plane ->
@@ -42,42 +40,6 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
                     spec -> spec.controlPlane().scheduler().resources(),
                     (spec, value) -> spec.withControlPlane(plane ->
                             plane.scheduler(spec.controlPlane().scheduler().withResources(value)))));
-
-    /**
-     * Returns a changed copy of a stored spec in which the default memory limits follow the changed requests. The copy
-     * has the old limits only because the stored spec is complete.
-     */
-    public static TenantControlPlane afterUpdate(TenantControlPlane stored, TenantControlPlane changed) {
-        TenantControlPlane spec = changed;
-        for (Resources component :
-                Stream.concat(CONTROL_PLANE.stream(), Stream.of(ETCD)).toList()) {
-            Optional<Quantity> limit = memoryLimit(component, stored);
-            if (limit.isPresent()
-                    && limit.equals(memoryLimit(component, changed))
-                    && limit.equals(defaultLimit(component, stored, stored))) {
-                spec = withLimit(component, spec, defaultLimit(component, changed, stored));
-            }
-        }
-        return spec;
-    }
-
-    private static Optional<Quantity> memoryLimit(Resources component, TenantControlPlane spec) {
-        return component.get().apply(spec).limits().memory();
-    }
-
-    private static Optional<Quantity> defaultLimit(
-            Resources component, TenantControlPlane spec, TenantControlPlane stored) {
-        return memoryLimit(
-                component, ClusterDefaults.resolve(withLimit(component, spec, Optional.empty()), Optional.of(stored)));
-    }
-
-    private static TenantControlPlane withLimit(
-            Resources component, TenantControlPlane spec, Optional<Quantity> limit) {
-        ResourceProfile resources = component.get().apply(spec);
-        return component
-                .set()
-                .apply(spec, resources.withLimits(resources.limits().withMemory(limit)));
-    }
 
     /**
      * Returns the spec with its outdated assigned values replaced or unset.
@@ -93,7 +55,8 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
                 || hasChanged(merged, tenant -> tenant.dataStore().etcd().quotaBackendBytes())) {
             spec = withResources(ETCD, spec);
         }
-        TenantControlPlane updated = withDns(spec);
+        TenantControlPlane updated =
+                withDns(written.addons().konnectivity() ? spec : spec.withAddons(written.addons()));
         return previous.filter(this::movesEndpoint)
                 .map(before -> withoutOldEndpoints(updated, before))
                 .orElse(updated);
@@ -111,7 +74,7 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
                 || exceeds(resources.requests().memory(), resources.limits().memory());
     }
 
-    private static <T extends Comparable<T>> boolean exceeds(Optional<T> request, Optional<T> limit) {
+    static <T extends Comparable<T>> boolean exceeds(Optional<T> request, Optional<T> limit) {
         return request.isPresent() && limit.isPresent() && request.get().compareTo(limit.get()) > 0;
     }
 
@@ -155,7 +118,7 @@ public record DependentDefaults(TenantControlPlane written, Optional<TenantContr
                 written.networkProfile().exposure(), before.networkProfile().exposure());
     }
 
-    private static <T> boolean replaces(Optional<T> value, Optional<T> before) {
+    static <T> boolean replaces(Optional<T> value, Optional<T> before) {
         return value.isPresent() && before.isPresent() && !value.equals(before);
     }
 

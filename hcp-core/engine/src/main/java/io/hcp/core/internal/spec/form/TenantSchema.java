@@ -34,20 +34,20 @@ public final class TenantSchema {
                     Field.optional(
                             "namespace",
                             "Namespace of the tenant.",
-                            Codecs.TEXT,
+                            MetadataText.CODEC,
                             TenantControlPlane::namespace,
                             (draft, namespace) -> draft.tenant.namespace(
                                     Optional.of(namespace).filter(name -> !name.isEmpty()))),
                     Field.map(
                             "labels",
                             "Labels of the tenant.",
-                            Codecs.TEXT,
+                            MetadataText.CODEC,
                             TenantControlPlane::labels,
                             (draft, labels) -> draft.tenant.labels(TenantMetadata.ofUser(labels))),
                     Field.map(
                             "annotations",
                             "Annotations of the tenant.",
-                            Codecs.TEXT,
+                            MetadataText.CODEC,
                             TenantControlPlane::annotations,
                             (draft, annotations) -> draft.tenant.annotations(TenantMetadata.ofUser(annotations)))))
             .ignoring(StoredObject.METADATA)

@@ -52,6 +52,7 @@ final class MetadataMapping {
         Map<String, Object> labels = labels(translation);
         if (!labels.isEmpty()) {
             metadata.put("labels", labels);
+            translation.target.put("metadata.labels", labels, "metadata.labels");
         }
         annotations(translation);
         GENERATED.forEach(field -> source.take("metadata." + field));

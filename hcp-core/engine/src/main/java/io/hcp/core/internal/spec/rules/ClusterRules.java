@@ -5,7 +5,6 @@ import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
-import io.hcp.core.internal.spec.rules.network.TunnelPortRules;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;

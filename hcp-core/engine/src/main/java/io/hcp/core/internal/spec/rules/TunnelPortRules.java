@@ -1,4 +1,4 @@
-package io.hcp.core.internal.spec.rules.network;
+package io.hcp.core.internal.spec.rules;
 
 import io.hcp.api.model.AddonsProfile;
 import io.hcp.api.model.ExposureType;
@@ -11,7 +11,7 @@ import io.hcp.konnectivity.TunnelServer;
 import java.util.Optional;
 
 /** Checks that the API servers and the Konnectivity servers of the Kubernetes backend do not claim the same port. */
-public final class TunnelPortRules {
+final class TunnelPortRules {
     private static final Port API_PORT = new Port(6443);
     private static final Port AGENT_PORT = new Port(TunnelServer.AGENT_PORT);
     private static final String PORT = "spec.networkProfile.port";
@@ -19,7 +19,7 @@ public final class TunnelPortRules {
 
     private TunnelPortRules() {}
 
-    public static void check(TenantControlPlane tenant, Problems problems) {
+    static void check(TenantControlPlane tenant, Problems problems) {
         NetworkProfile network = tenant.networkProfile();
         AddonsProfile addons = tenant.addons();
         if (!addons.konnectivity()) {

@@ -20,9 +20,11 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.engine.SpecChanges;
 import io.hcp.core.internal.snapshot.AgeEncryption;
+import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.form.RotationSchemas;
 import io.hcp.core.internal.spec.form.UpgradeSchema;
 import io.hcp.core.internal.spec.rules.Names;
+import io.hcp.core.internal.worker.JoinCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -143,7 +145,9 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
 
     @Override
     public TenantCredential<JoinToken> joinToken(Duration validFor) {
-        return credentialClient().joinToken(validFor);
+        TenantRecord tenant = new TenantResource(require()).record();
+        JoinCheck.require(tenant.spec(), tenant.renderRevision());
+        return new CredentialClient(client, name, uid).joinToken(validFor);
     }
 
     @Override
@@ -202,11 +206,11 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
 
     @Override
     public List<SubmittedOperation> operations() {
-        ClusterObject unused = require();
+        Instant created = createdAt(require());
         return Stream.of(Kind.SNAPSHOT, Kind.OPERATION)
                 .flatMap(kind -> client.requests(kind, name))
-                .sorted(Comparator.comparing(request ->
-                        request.instant("metadata", "creationTimestamp").orElse(Instant.MIN)))
+                .filter(request -> !createdAt(request).isBefore(created))
+                .sorted(Comparator.comparing(ClientTenant::createdAt))
                 .<SubmittedOperation>map(request -> new ClientOperation(client, request))
                 .toList();
     }
@@ -214,5 +218,9 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
     @Override
     public String toString() {
         return "TenantHandle[" + namespace() + "/" + name + "]";
+    }
+
+    private static Instant createdAt(ClusterObject object) {
+        return object.instant("metadata", "creationTimestamp").orElse(Instant.MIN);
     }
 }

@@ -24,6 +24,12 @@ import java.util.stream.Stream;
 
 /** Lists and watches the tenants of a namespace through their custom resources alone. */
 public record ClusterDirectory(UnderCluster cluster) implements TenantDirectory {
+    private static final Condition DOWN = new Condition(
+            Condition.READY,
+            Condition.Status.FALSE,
+            StatusView.NOT_ANSWERING,
+            "no replica is ready. Remedy: check the tenant's pods, their events and their logs");
+
     @Override
     public List<TenantControlPlane> specs(LabelSelector selector) {
         return list(selector)
@@ -65,20 +71,24 @@ public record ClusterDirectory(UnderCluster cluster) implements TenantDirectory 
         boolean reconciled = object.observedGeneration() >= object.generation()
                 && object.conditionMessage(Condition.RECONCILED, "True").isPresent()
                 && UpgradeState.inProgress(object).isEmpty();
+        // While a spec is refused or a change has failed, condition Ready keeps the value that it had before.
+        boolean isDown = status.isReady() && status.readyReplicas().equals(Optional.of(0L));
         return new TenantSummary(
                 Optional.of(object.namespace()),
                 object.name(),
                 UserMetadata.labels(object),
                 UserMetadata.annotations(object),
                 object.isDeleting() ? Phase.DELETING : phase(status.phase()),
-                status.isReady() && !object.isDeleting(),
+                status.isReady() && !isDown && !object.isDeleting(),
                 reconciled && !object.isDeleting(),
                 object.text("status", "step"),
                 status.version().map(KubernetesVersion::parse),
                 (int) object.number("status", "replicas"),
                 (int) object.number("status", "readyReplicas"),
                 object.text("status", "endpoint").map(URI::create),
-                status.conditions());
+                status.conditions().stream()
+                        .map(condition -> isDown && condition.type().equals(Condition.READY) ? DOWN : condition)
+                        .toList());
     }
 
     private static Phase phase(String stored) {

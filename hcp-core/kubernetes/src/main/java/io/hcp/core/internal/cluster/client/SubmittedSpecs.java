@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.client;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UserMetadata;
@@ -10,9 +11,12 @@ import io.hcp.core.internal.cluster.state.AcceptedSpecs;
 import io.hcp.core.internal.spec.AcceptedSpec;
 import io.hcp.core.internal.spec.ClusterDefaults;
 import io.hcp.core.internal.spec.SpecValidator;
+import io.hcp.core.internal.spec.SubmittedSpec;
+import io.hcp.core.internal.spec.UpdatedSpec;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.core.internal.spec.rules.ClusterRules;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -25,7 +29,8 @@ final class SubmittedSpecs {
     private SubmittedSpecs() {}
 
     static ClusterObject create(String namespace, TenantControlPlane spec) {
-        SpecValidator.check(ClusterDefaults.resolve(spec, Optional.empty()), ClusterRules.ALL);
+        new SubmittedSpec(spec, ClusterDefaults.resolve(spec, Optional.empty()), Optional::empty)
+                .check(ClusterRules.ALL, List::of);
         return UserMetadata.write(ClusterObject.named(Kind.TENANT, namespace, spec.name()), spec)
                 .with(tree(spec), SPEC);
     }
@@ -33,23 +38,28 @@ final class SubmittedSpecs {
     /** Returns the object with the changed fields. Other fields keep their notation, and defaults stay unset. */
     static ClusterObject update(ClusterObject object, UnaryOperator<TenantControlPlane> change) {
         TenantControlPlane stored = new TenantResource(object).spec();
-        TenantControlPlane desired = change.apply(stored);
+        TenantControlPlane changed = change.apply(stored);
+        TenantControlPlane desired = UpdatedSpec.adjust(stored, changed);
         if (!desired.equals(stored)) {
             check(object, stored, desired);
         }
-        return UserMetadata.write(object, desired).with(patch(object.object(SPEC), tree(stored), tree(desired)), SPEC);
+        // The operator adjusts the values that it keeps outside the spec, so only those in the spec are adjusted here.
+        TenantControlPlane written =
+                AssignedFields.text(object).isPresent() || !new TenantResource(object).isWhole() ? changed : desired;
+        return UserMetadata.write(object, written).with(patch(object.object(SPEC), tree(stored), tree(written)), SPEC);
     }
 
     private static void check(ClusterObject object, TenantControlPlane stored, TenantControlPlane desired) {
         TenantResource tenant = new TenantResource(object);
         Optional<TenantControlPlane> accepted = AcceptedSpecs.last(object).filter(any -> tenant.isBootstrapped());
         TenantControlPlane resolved = ClusterDefaults.resolve(desired, accepted.or(() -> Optional.of(stored)));
-        SpecValidator.check(
-                resolved,
-                ClusterRules.ALL,
-                () -> accepted.stream()
-                        .map(spec -> new AcceptedSpec(spec, tenant.record().renderRevision()))
-                        .toList());
+        new SubmittedSpec(desired, resolved, () -> accepted)
+                .check(
+                        ClusterRules.ALL,
+                        () -> accepted.stream()
+                                .map(spec ->
+                                        new AcceptedSpec(spec, tenant.record().renderRevision()))
+                                .toList());
         // The accepted spec may name a version that never ran, and going back from that version is allowed.
         accepted.map(spec -> RunningVersion.of(tenant)
                         .map(spec::withKubernetesVersion)

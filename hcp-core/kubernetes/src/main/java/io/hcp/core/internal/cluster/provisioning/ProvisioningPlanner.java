@@ -113,7 +113,7 @@ public record ProvisioningPlanner(
                     || plan.observed().hasServed()
                     || plan.observed().mayServe();
             controlPlane.plan(plan, waits ? plan.ids() : prepared, untouched);
-            if (!plan.isEmpty() || !plan.observed().bootstrapped()) {
+            if (plan.changesTenant() || !plan.observed().bootstrapped()) {
                 plan.add(readiness.awaitRollout(), "of every replica");
             }
         }
@@ -127,7 +127,7 @@ public record ProvisioningPlanner(
         if (plan.observed().unfinished() && !plan.hasAny(StepIds.AWAIT_ROLLOUT)) {
             plan.add(readiness.awaitRollout(), "an earlier rollout did not finish");
         }
-        if (!plan.isEmpty()) {
+        if (plan.changesTenant()) {
             Optional<String> warning = new BlockedIssuers(plan.spec()).warning();
             plan.add(
                     readiness.awaitReady(),

@@ -4,6 +4,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
@@ -29,6 +30,7 @@ import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -81,7 +83,9 @@ public record SpecSteps(
      * marks the kept data is removed. A new tenant gets the finalizer only after its tenant ID is stored.
      */
     public ClusterStep record() {
+        AtomicBoolean attempted = new AtomicBoolean();
         return ClusterStep.of(StepTitles.RECORD, Duration.ofMillis(100), context -> {
+            boolean isRetry = attempted.getAndSet(true);
             Lease lease = context.lease();
             if (retentionNote().isPresent()) {
                 stores.tenants().enter(lease, context.plannedSpec());
@@ -93,7 +97,12 @@ public record SpecSteps(
                 cache.createTenant(
                         lease, firstRecord(context.plannedSpec(), context.plan().from()));
             } else {
-                resource.edit(lease, object -> updated(context, object));
+                resource.edit(lease, object -> {
+                    if (!isRetry) {
+                        requireUnchanged(context, object);
+                    }
+                    return updated(context, object);
+                });
             }
             requireStored(context.plannedSpec());
             stores.tenants().enter(lease, context.plannedSpec());
@@ -125,6 +134,22 @@ public record SpecSteps(
                         .withEncryption(EncryptionState.NONE)
                         .withSpec(AssignedEndpoint.beforeExposure(spec, Optional.empty()))
                         .asServed());
+    }
+
+    /**
+     * Throws if another client has changed the spec since the plan of an apply was made, even to the planned spec. Two
+     * updates that increment one value would otherwise both succeed with the same result.
+     */
+    private void requireUnchanged(StepContext context, ClusterObject object) {
+        TenantControlPlane stored = new TenantResource(object).spec();
+        if (context.plan().plan().kind() == PlanKind.APPLY
+                && retentionNote().isEmpty()
+                && context.plan()
+                        .from()
+                        .filter(from -> !from.spec().equals(stored))
+                        .isPresent()) {
+            throw context.changedMeanwhile();
+        }
     }
 
     private ClusterObject updated(StepContext context, ClusterObject object) {

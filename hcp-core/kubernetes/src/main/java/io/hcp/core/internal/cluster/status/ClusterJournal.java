@@ -155,7 +155,8 @@ public final class ClusterJournal implements Journal {
         Optional<JournalEntry> before = Optional.ofNullable(latest);
         String id = entry.operation().id();
         if (before.filter(known -> known.operation().id().equals(id)).isEmpty()) {
-            facts = StatusFacts.NONE.withWaiting(entry.operation().steps().isEmpty() ? silence : Optional.empty());
+            facts = StatusFacts.NONE.withWaiting(
+                    StatusText.checksNothing(entry.operation()) ? silence : Optional.empty());
             baseline = baseline.from(found);
             throttle.begins();
         }

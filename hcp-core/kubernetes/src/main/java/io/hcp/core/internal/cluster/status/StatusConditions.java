@@ -238,7 +238,7 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
      */
     private Map<String, Object> ready(OperationReport operation, StatusFacts facts) {
         return facts.waiting()
-                .filter(finding -> operation.steps().isEmpty())
+                .filter(finding -> StatusText.checksNothing(operation))
                 .map(finding -> condition(
                         Condition.READY, finding.outage() ? "False" : "Unknown", finding.reason(), finding.message()))
                 .orElseGet(() -> serving("all replicas are ready"));

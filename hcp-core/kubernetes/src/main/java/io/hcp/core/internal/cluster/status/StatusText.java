@@ -14,6 +14,7 @@ import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.status.StatusFacts.Certificates;
 import io.hcp.core.internal.gateway.JournalEntry;
 import io.hcp.core.internal.journal.JournalCodec;
+import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.form.Documents;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -34,7 +35,7 @@ public final class StatusText {
         OperationReport operation = entry.operation();
         Map<String, Object> status = new LinkedHashMap<>(object.object("status"));
         status.put("observedGeneration", baseline.observed(object));
-        boolean silent = operation.steps().isEmpty() && facts.waiting().isPresent();
+        boolean silent = checksNothing(operation) && facts.waiting().isPresent();
         boolean blocked = silent || baseline.refusalOf(object).isPresent(); // A user has to intervene.
         status.put("phase", blocked ? "Blocked" : isWaitingForKeys(operation, facts) ? "Ready" : phase(operation));
         String step = step(operation);
@@ -93,6 +94,11 @@ public final class StatusText {
         ClusterObject updated = object.with(conditions.with(known.valid()), "status", "conditions");
         return expiry.map(moment -> updated.with(moment, "status", StatusView.CERTIFICATE_EXPIRY))
                 .orElse(updated);
+    }
+
+    /** Returns whether the operation has no step that waits for the tenant, so that it can succeed while that is down. */
+    static boolean checksNothing(OperationReport operation) {
+        return operation.steps().stream().allMatch(step -> step.id().equals(StepTitles.RECORD));
     }
 
     static String phase(OperationReport operation) {

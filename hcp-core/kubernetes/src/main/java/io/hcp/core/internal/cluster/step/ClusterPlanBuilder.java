@@ -9,7 +9,9 @@ import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.plan.Changes;
 import io.hcp.core.internal.plan.StepReasons;
+import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.core.internal.step.StepPlan;
 import io.hcp.core.internal.step.StepPlanBuilder;
 import java.time.Duration;
@@ -108,5 +110,16 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
             case UNTIL_ROLLOUT -> ROLLOUT;
             case MEMBERS_IN_TURN -> singleMember ? expected(step) : Duration.ZERO;
         };
+    }
+
+    /** Returns whether the steps so far change more than the tenant's labels and annotations. */
+    public boolean changesTenant() {
+        boolean onlyMetadata = ids().equals(Set.of(StepTitles.RECORD))
+                && observed().whole()
+                && observed()
+                        .record()
+                        .filter(stored -> TenantMetadata.strip(stored.spec()).equals(TenantMetadata.strip(spec())))
+                        .isPresent();
+        return !isEmpty() && !onlyMetadata;
     }
 }
