@@ -52,6 +52,7 @@ final class Browser implements AutoCloseable {
                 "--headless",
                 "--disable-gpu",
                 "--disable-quic",
+                "--hide-scrollbars",
                 "--no-first-run",
                 "--disable-background-networking",
                 "--disable-component-update",

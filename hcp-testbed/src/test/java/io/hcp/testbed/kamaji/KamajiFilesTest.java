@@ -1,5 +1,6 @@
 package io.hcp.testbed.kamaji;
 
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -188,7 +189,9 @@ class KamajiFilesTest {
                 stores++;
             }
             for (TenantControlPlane tenant : conversion.tenants()) {
-                assertThat(Manifests.read(conversion.toYaml())).isEqualTo(tenant);
+                // The converted spec has no namespace, so that a program can apply it in any.
+                assertThat(Manifests.read(conversion.toYaml()).withNamespace(Optional.empty()))
+                        .isEqualTo(tenant);
                 raised += plan(tenant, conversion.notes()) ? 1 : 0;
                 planned++;
             }
