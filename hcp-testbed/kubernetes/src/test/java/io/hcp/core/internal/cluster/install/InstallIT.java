@@ -75,6 +75,7 @@ class InstallIT {
                         create ClusterRole hcp-tenants
                         create ClusterRole hcp-usage
                         create ClusterRole hcp-databases
+                        create ClusterRole hcp-client
                         create ClusterRole hcp-view
                         create ClusterRole hcp-edit""");
         assertThat(requests.drain()).allMatch(request -> request.startsWith("find "));
@@ -106,7 +107,7 @@ class InstallIT {
         Installation again = installer.install();
 
         assertThat(again.isEmpty()).isTrue();
-        assertThat(requests.drain()).hasSize(13).allMatch(request -> request.startsWith("find "));
+        assertThat(requests.drain()).hasSize(14).allMatch(request -> request.startsWith("find "));
         assertThat(versions()).isEqualTo(before);
     }
 
