@@ -11,7 +11,9 @@ public enum DeletionPolicy {
     RETAIN("Retain"),
     /**
      * The data is deleted after a final snapshot has been written, encrypted for
-     * {@link LifecycleProfile#snapshotRecipient()}. If the snapshot fails, nothing is deleted.
+     * {@link LifecycleProfile#snapshotRecipient()}. If the snapshot fails, nothing is deleted. The local backend stores it
+     * in {@code LocalOptions.snapshots}. On the Kubernetes backend, a process that maintains tenants with snapshot
+     * storage takes it.
      */
     SNAPSHOT("Snapshot");
 

@@ -12,6 +12,7 @@ import io.hcp.api.TenantWatch;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.progress.HcpListener;
@@ -71,16 +72,7 @@ public final class HostedControlPlanes implements AutoCloseable {
 
     /**
      * Opens the local backend, which runs control planes as unprivileged processes on this machine. Linux only. Close
-     * the result to release the tenants.
-     *
-     * <p>The components listen only on the loopback address. After {@link #apply}, this process restarts any component
-     * of the tenant that exits or stops responding. After {@link #close()}, or if this process is killed, tenants keep
-     * running unsupervised. Call {@link #maintain} at startup to supervise all tenants again. It also resumes
-     * interrupted operations, and renews certificates after two thirds of their lifetime; without it, only
-     * {@link #apply} and {@link #reconcile} do that.
-     *
-     * <p>CAs that a spec refers to are read when the tenant is created, from the PEM files {@code secrets/NAME/tls.crt}
-     * and {@code tls.key} in the data directory.
+     * the result to release the tenants. {@link LocalOptions} describes how they are supervised.
      *
      * @param options overrides the defaults
      * @throws InvalidSpecException if an option is invalid
@@ -128,10 +120,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      * the API server serves the custom resources. Idempotent: objects that are up to date, or that a newer version of
      * the library installed, are not changed.
      *
-     * <p>The caller needs permission to write CRDs and ClusterRoles, and must hold all permissions that these roles
-     * grant. The other methods need less: bind the roles {@code hcp} and {@code hcp-tenants} to the identity that the
-     * library runs as. The built-in roles {@code view}, {@code edit} and {@code admin} get access to tenants through
-     * aggregation.
+     * <p>{@link KubernetesBackend} lists the permissions that this method and the others need.
      *
      * @return a printable report of the action taken for each object
      * @throws HcpException with kind {@code UNSUPPORTED} on the local backend, {@code BLOCKED} if an object with the
@@ -272,13 +261,7 @@ public final class HostedControlPlanes implements AutoCloseable {
     /**
      * Starts restoring a tenant from a snapshot that {@link ControlPlane#snapshot} wrote. The operation verifies the
      * whole snapshot, stops the control plane, replaces its data and starts it again. The tenant keeps its spec, CAs
-     * and keys.
-     *
-     * <p>If the tenant does not exist, it is created with the spec and CAs from the snapshot. If {@code name} differs
-     * from the name in the snapshot, the new tenant is a copy with its own id.
-     *
-     * <p>Clients never see {@code resourceVersion} go backwards; their watches end and they relist. No other call
-     * starts the tenant until all data is restored. Repeat the call to resume an interrupted restore.
+     * and keys. A missing tenant is created; see {@link Snapshots#restore}.
      *
      * @param snapshot its file must be kept until the operation ends
      * @return a handle; call {@link ControlPlane#awaitReady} to wait for the operation
@@ -308,11 +291,8 @@ public final class HostedControlPlanes implements AutoCloseable {
      * specs written with {@code kubectl} or GitOps, reverts drift, resumes interrupted operations and renews
      * certificates. Does nothing if background reconciliation is already running.
      *
-     * <p>A tenant is reconciled within a second or two of a change. All tenants are also reconciled periodically,
-     * spread over half a day. A failed reconcile is retried with a backoff of up to five minutes. The API of an idle
-     * tenant is probed every 10 to 15 minutes at the tenant's address, if this process can reach that address. An
-     * explicit call such as {@code apply}, from any process, cancels the tenant's background reconcile, which is
-     * restarted later.
+     * <p>A tenant is reconciled within a second or two of a change, and all tenants every half day. A failed reconcile
+     * is retried with a backoff of up to five minutes. The API of an idle tenant is probed every 10 to 15 minutes.
      *
      * <p>Any number of processes can call this method. They divide the tenants among themselves, one process per
      * tenant. When a process exits, the others take over its tenants within 16 seconds.
@@ -441,9 +421,8 @@ public final class HostedControlPlanes implements AutoCloseable {
      * Measures the resource usage of all tenants, and the available capacity, over a time window that starts now.
      * Blocks for the window, plus the time for a reading at its start and end.
      *
-     * <p>On the Kubernetes backend, a reading queries each node once for CPU and memory, which needs role
-     * {@code hcp-usage}, and scrapes the metrics of each API server, eight at a time. Values that cannot be read are
-     * reported as missing, with a reason.
+     * <p>On the Kubernetes backend, CPU and memory need role {@code hcp-usage}. Values that cannot be read are reported
+     * as missing, with a reason.
      *
      * @param window see {@link ControlPlane#usage}
      * @return the usage, with the noisiest tenant first
@@ -454,12 +433,7 @@ public final class HostedControlPlanes implements AutoCloseable {
         return engine.metering().fleet(window);
     }
 
-    /**
-     * Returns a meter that measures the resource usage of all tenants repeatedly; see {@link #fleet}. The meter has
-     * already taken its first reading.
-     *
-     * @throws HcpException as {@link #fleet} does
-     */
+    /** Returns a meter that measures like {@link #fleet}, repeatedly. It has already taken its first reading. */
     public UsageMeter meter() {
         return engine.metering().meter();
     }
@@ -478,14 +452,7 @@ public final class HostedControlPlanes implements AutoCloseable {
 
     /**
      * Starts deleting a tenant: first its processes, then its data, certificates and logs. The stored
-     * {@code spec.lifecycle.deletionPolicy} decides what happens to the data:
-     *
-     * <ul>
-     * <li>{@code Delete} removes it permanently.
-     * <li>{@code Retain} keeps it. It is used again when a tenant with the same name and {@code tenantId} is applied.
-     * <li>{@code Snapshot} removes nothing until a final snapshot is stored: in {@link LocalOptions#snapshots}, or on
-     *     the Kubernetes backend by a process that calls {@link #maintain(SnapshotDirectory)}.
-     * </ul>
+     * {@code spec.lifecycle.deletionPolicy} decides what happens to the data; see {@link DeletionPolicy}.
      *
      * <p>First cancels any other operation on the tenant, and waits for it to stop. This covers this process and, on
      * the Kubernetes backend, all processes that call {@link #maintain}.

@@ -30,6 +30,11 @@ import java.util.random.RandomGenerator;
  * }
  * }</pre>
  *
+ * <p>The caller of {@code install()} needs permission to write CRDs and ClusterRoles, and must hold all permissions that these roles
+ * grant. The other methods need less: bind the roles {@code hcp} and {@code hcp-tenants} to the identity that the
+ * library runs as. The built-in roles {@code view}, {@code edit} and {@code admin} get access to tenants through
+ * aggregation.
+ *
  * <p>For several namespaces, create one backend per namespace and pass each to {@link HostedControlPlanes#on(Backend,
  * HcpListener)}. They can share the client. Immutable and thread-safe.
  */

@@ -26,6 +26,15 @@ import java.util.stream.Stream;
  *         .dataDirectory(Path.of("/var/lib/hcp"))
  *         .listener(new ConsoleProgress()));
  * }</pre>
+ *
+ * <p>The components listen only on the loopback address. After {@link HostedControlPlanes#apply}, this process restarts any component
+ * of the tenant that exits or stops responding. After {@link HostedControlPlanes#close()}, or if this process is killed, tenants keep
+ * running unsupervised. Call {@link HostedControlPlanes#maintain} at startup to supervise all tenants again. It also resumes
+ * interrupted operations, and renews certificates after two thirds of their lifetime; without it, only
+ * {@link HostedControlPlanes#apply} and {@link HostedControlPlanes#reconcile} do that.
+ *
+ * <p>CAs that a spec refers to are read when the tenant is created, from the PEM files {@code secrets/NAME/tls.crt}
+ * and {@code tls.key} in the data directory.
  */
 public final class LocalOptions {
     private final Map<String, String> environment;

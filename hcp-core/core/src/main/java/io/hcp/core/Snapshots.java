@@ -65,7 +65,15 @@ public final class Snapshots {
         return storage.verify(snapshot, identity);
     }
 
-    /** Starts restoring a tenant, as {@link HostedControlPlanes#restore(String, SnapshotFile)} describes. */
+    /**
+     * Starts restoring a tenant, like {@link HostedControlPlanes#restore(String, SnapshotFile)}.
+     *
+     * <p>If the tenant does not exist, it is created with the spec and CAs from the snapshot. If {@code tenant} differs
+     * from the name in the snapshot, the new tenant is a copy with its own id.
+     *
+     * <p>Clients never see {@code resourceVersion} go backwards; their watches end and they relist. No other call
+     * starts the tenant until all data is restored. Repeat the call to resume an interrupted restore.
+     */
     public ControlPlane restore(String tenant, String snapshot, String identity) {
         storage.requireStored(snapshot);
         return storage.restore(hcp, tenant, snapshot, file -> SnapshotFile.of(file, identity));

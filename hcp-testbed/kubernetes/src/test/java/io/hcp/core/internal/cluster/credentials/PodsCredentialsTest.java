@@ -104,6 +104,25 @@ public class PodsCredentialsTest extends RequestedPods {
     }
 
     @Test
+    void joinToken_whereNoMachineCanJoin_isNotIssued() {
+        begin();
+        instances
+                .element()
+                .hcp
+                .update(
+                        "acme",
+                        spec -> spec.withControlPlane(c -> c.controllerManager(
+                                manager -> manager.putExtraArg("controllers", "*,-bootstrapsigner"))))
+                .awaitReady(LIMIT);
+
+        request(joinToken("node"));
+
+        assertThat(status("TenantJoinToken node", "phase")).isEqualTo("Pending");
+        assertThat(status("TenantJoinToken node", "message")).contains("bootstrapsigner");
+        assertThat(inTenant()).isEmpty();
+    }
+
+    @Test
     void joinToken_requested_isThereUntilItExpires() {
         begin();
         request(joinToken("node"));
