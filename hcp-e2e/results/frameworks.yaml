@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "ccc08e59"
-inputs: "1d18d114f3347989"
-date: "2026-12-29"
+commit: "2d1ec183"
+inputs: "cf9b28acba271453"
+date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 367
+seconds: 170
 figures:
-- "a tenant was ready after 11 s (Maven), 10 s (Quarkus), 9 s (Gradle), 13 s (Spring\
-  \ Boot, killed and restarted during the creation)"
+- "a tenant was ready after 10 s (Maven), 8 s (Gradle), 13 s (Quarkus, killed and\
+  \ restarted during the creation)"
 problems: []

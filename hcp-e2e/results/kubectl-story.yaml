@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "a1ce7384"
-inputs: "bb62f9382a2aa8b9"
-date: "2026-12-29"
+commit: "2d1ec183"
+inputs: "f77352e15a6b945a"
+date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 81
+seconds: 102
 figures:
 - "7 manifest changes were reconciled automatically; status and events matched the\
   \ golden file, and no event was duplicated"

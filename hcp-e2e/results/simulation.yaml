@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "ce79b9a1"
-inputs: "5ea05007727074b5"
+commit: "2d1ec183"
+inputs: "1e5fd480a130e87d"
 date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 360
+seconds: 361
 figures:
-- "535 random histories ran in 6 minutes, and violated 0 invariants"
+- "129 random histories ran in 6 minutes, and violated 0 invariants"
 problems: []

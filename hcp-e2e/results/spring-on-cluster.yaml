@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "75277ba9+"
-inputs: "2055f57c5743de1e"
+commit: "2d1ec183"
+inputs: "8d7925acd13d6db2"
 date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 431
+seconds: 286
 figures:
-- "the page showed its tenant ready after 21 s; its kubeconfig worked until it was\
-  \ revoked; the application's tests took 21 s"
+- "the page showed its tenant ready after 20 s; its kubeconfig worked until it was\
+  \ revoked; the application's tests took 11 s"
 problems: []
