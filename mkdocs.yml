@@ -84,6 +84,7 @@ nav:
       - reference/field-changes.md
       - reference/status.md
       - reference/labels.md
+      - reference/cli.md
       - reference/chart-values.md
       - reference/metrics.md
       - measurements.md

@@ -26,6 +26,7 @@
     <module>hcp-operator</module>
     <module>hcp-testbed/fake</module>
     <module>hcp-spring-boot</module>
+    <module>hcp-cli</module>
     <module>hcp-testbed</module>
     <module>examples</module>
     <module>examples/backend</module>

@@ -1,0 +1,54 @@
+package io.hcp.cli;
+
+import io.hcp.api.model.DataStore;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.Plan;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(name = "apply", description = "Create or change the tenants and datastores of a manifest, and wait for them.")
+final class ApplyCommand implements Runnable {
+    private final Session session;
+
+    @Option(
+            names = {"-f", "--filename"},
+            paramLabel = "FILE",
+            required = true,
+            description = "YAML or JSON with tenants and datastores; - for standard input.")
+    private String file = "";
+
+    ApplyCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public void run() {
+        ManifestFile objects = ManifestFile.read(session.terminal(), file);
+        for (DataStore store : objects.dataStores()) {
+            objects.tenants().stream()
+                    .filter(tenant -> tenant.dataStore().name().equals(Optional.of(store.name())))
+                    .findFirst()
+                    .map(session::hcp)
+                    .orElseGet(session::hcp)
+                    .sharedDataStores()
+                    .apply(store);
+            session.terminal().out().println("datastore/" + store.name() + " applied");
+        }
+        // Plan all tenants first, so that an invalid one stops the command before any tenant is changed.
+        List<Plan> plans = objects.tenants().stream()
+                .map(spec -> session.hcp(spec).plan(spec))
+                .toList();
+        for (int i = 0; i < plans.size(); i++) {
+            TenantControlPlane spec = objects.tenants().get(i);
+            Plan plan = plans.get(i);
+            if (plan.isEmpty() && plan.obstacles().isEmpty()) {
+                session.report(spec.name(), "unchanged");
+            } else {
+                session.execute(session.hcp(spec), plan);
+                session.report(spec.name(), plan.createsTenant() ? "created" : "configured");
+            }
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package io.hcp.cli;
+
+import io.hcp.api.progress.HcpListener;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.OperatorClient;
+
+/** Opens the backends that the options select. Tests replace them with simulated ones. */
+interface Clusters extends AutoCloseable {
+    /** Returns the namespace of the kubeconfig's context. */
+    String defaultNamespace();
+
+    HostedControlPlanes library(String namespace, HcpListener listener);
+
+    OperatorClient client(String namespace);
+
+    @Override
+    void close();
+}
