@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "a54abca3"
-inputs: "593e3f9735e283f0"
-date: "2026-12-28"
+commit: "ceb9bedd"
+inputs: "8a483ff296dfa599"
+date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 616
+seconds: 525
 figures:
 - "12 example programs and documentation snippets ran unchanged"
 problems: []

@@ -1,11 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "954b7627"
-inputs: "74e75c502239a03a"
-date: "2026-12-26"
+commit: "ceb9bedd"
+inputs: "44e93df97c69a30d"
+date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 61
+seconds: 94
 figures:
-- "the API server read the file of an init container, on the chosen node; a node joined\
-  \ with maxPods 77; no drift; the additions were removed again"
+- "the API server ran on the chosen node and read a file from an init container; a\
+  \ node joined with `maxPods` 77; the plan showed no drift; removing the additions\
+  \ from the spec removed them from the Deployment"
 problems: []

@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "dc2ee56e"
-inputs: "50f64e516141abcb"
+commit: "ceb9bedd"
+inputs: "ce9c4dd65cb12823"
 date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 301
+seconds: 371
 figures:
-- "during the rollout, 0 of 581 requests failed on new connections and 0 of 581 on\
+- "during the rollout, 0 of 961 requests failed on new connections and 0 of 961 on\
   \ long-lived ones (2 declined and sent again)"
-- "all 60 acknowledged writes were stored and reached all watches"
+- "all 98 acknowledged writes were stored and reached all watches"
 problems: []
