@@ -101,6 +101,7 @@ class S3BucketIT implements BucketContract {
         String name = createVersionedBucket();
         Bucket bucket = open(store.folder(name, store.url()));
         bucket.mark("acme-1");
+        bucket.mark("acme-1"); // as the retry of an upload whose response was lost
 
         bucket.delete("acme-1");
 

@@ -3,6 +3,7 @@ package io.hcp.datastore.s3;
 import io.hcp.api.bucket.Bucket;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.net.EnvironmentProxy;
 import java.io.FilterInputStream;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -10,8 +11,10 @@ import java.net.HttpURLConnection;
 import java.nio.channels.SeekableByteChannel;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import software.amazon.awssdk.core.ResponseInputStream;
@@ -50,7 +53,7 @@ public final class S3Bucket implements Bucket, AutoCloseable {
      * @throws io.hcp.api.error.InvalidSpecException if the URL is malformed
      */
     public static S3BucketBuilder builder(String url) {
-        return new S3BucketBuilder(S3Location.parse(url));
+        return new S3BucketBuilder(S3Location.parse(url), new EnvironmentProxy(System.getenv()));
     }
 
     /** Returns a subfolder. It shares this folder's connections, so close only the outermost folder. */
@@ -114,20 +117,24 @@ public final class S3Bucket implements Bucket, AutoCloseable {
     }
 
     /**
-     * Deletes the current version of an object by its version id. Without the id, S3 would only add a delete marker,
-     * which frees no space and would hide a locked object.
+     * Deletes all versions of an object by their version ids. Without the id, S3 would only add a delete marker, which
+     * frees no space and would hide a locked object. A repeated upload leaves several versions.
      */
     @Override
     public void delete(String name) {
-        boolean unused = call("delete", name, () -> {
+        int unused = call("delete", name, () -> {
             upload(name).abort();
+            Set<String> deleted = new HashSet<>();
             Optional<HeadObjectResponse> found = head(name);
-            found.ifPresent(object -> {
-                requireUnlocked(name, object);
+            // A store may still list a version that it has just deleted.
+            while (found.isPresent() && deleted.add(String.valueOf(found.get().versionId()))) {
+                String version = found.get().versionId();
+                requireUnlocked(name, found.get());
                 client.deleteObject(delete ->
-                        delete.bucket(location.bucket()).key(location.key(name)).versionId(object.versionId()));
-            });
-            return found.isPresent();
+                        delete.bucket(location.bucket()).key(location.key(name)).versionId(version));
+                found = head(name);
+            }
+            return deleted.size();
         });
     }
 

@@ -5,6 +5,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.api.net.EnvironmentProxy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -18,6 +19,10 @@ import java.time.Duration;
 import java.util.Optional;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import org.apache.hc.client5.http.auth.Credentials;
+import org.apache.hc.client5.http.auth.UsernamePasswordCredentials;
+import org.apache.hc.client5.http.impl.auth.SystemDefaultCredentialsProvider;
+import org.apache.hc.client5.http.impl.routing.SystemDefaultRoutePlanner;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
@@ -27,13 +32,14 @@ import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
 
 /**
  * Builds an {@link S3Bucket}. Unset values come from the AWS SDK's defaults: environment variables, profiles and IAM
- * roles. Not thread-safe.
+ * roles. {@link EnvironmentProxy} chooses the HTTP proxy. Not thread-safe.
  */
 public final class S3BucketBuilder {
     private static final int ATTEMPTS = 4;
@@ -45,14 +51,17 @@ public final class S3BucketBuilder {
     private static final int TIMEOUTS_PER_REQUEST = 5;
 
     private final S3Location location;
+    private final EnvironmentProxy proxy;
     private Optional<URI> endpoint = Optional.empty();
     private Optional<String> region = Optional.empty();
     private Optional<AwsCredentialsProvider> credentials = Optional.empty();
     private Optional<String> trustBundle = Optional.empty();
     private Optional<Duration> lock = Optional.empty();
     private Duration timeout = Duration.ofSeconds(30);
+    private boolean virtualHosted;
 
-    S3BucketBuilder(S3Location location) {
+    S3BucketBuilder(S3Location location, EnvironmentProxy proxy) {
+        this.proxy = proxy;
         this.location = location;
     }
 
@@ -71,6 +80,16 @@ public final class S3BucketBuilder {
                     "use a URL, for example https://objects.example.com"));
         }
         endpoint = Optional.of(URI.create(url));
+        return this;
+    }
+
+    /**
+     * Puts the bucket's name into the host name of the {@link #endpoint}, instead of into the path. Some object stores,
+     * such as Alibaba OSS and Tencent COS, refuse the path style.
+     */
+    @CanIgnoreReturnValue
+    public S3BucketBuilder virtualHostedStyle() {
+        virtualHosted = true;
         return this;
     }
 
@@ -134,13 +153,8 @@ public final class S3BucketBuilder {
 
     /** Builds the bucket client without sending a request. The caller must close it. */
     public S3Bucket build() {
-        Apache5HttpClient.Builder http =
-                Apache5HttpClient.builder().connectionTimeout(timeout).socketTimeout(timeout);
-        trustBundle
-                .map(S3BucketBuilder::trustManagers)
-                .ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));
         S3ClientBuilder client = S3Client.builder()
-                .httpClientBuilder(http)
+                .httpClientBuilder(http())
                 .overrideConfiguration(
                         settings -> settings.apiCallAttemptTimeout(timeout.multipliedBy(TIMEOUTS_PER_REQUEST))
                                 .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
@@ -149,8 +163,8 @@ public final class S3BucketBuilder {
                 // Many object stores reject the SDK's default checksums and chunked encoding.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(
-                        s3 -> s3.chunkedEncodingEnabled(false).pathStyleAccessEnabled(endpoint.isPresent()));
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false)
+                        .pathStyleAccessEnabled(endpoint.isPresent() && !virtualHosted));
         endpoint.ifPresent(client::endpointOverride);
         credentials.ifPresent(client::credentialsProvider);
         region.or(SdkSystemSetting.AWS_REGION::getStringValue)
@@ -166,6 +180,26 @@ public final class S3BucketBuilder {
                     "set the region, for example by AWS_REGION",
                     e);
         }
+    }
+
+    /** The SDK's own proxy settings read the variables for http, even for an https endpoint. */
+    private Apache5HttpClient.Builder http() {
+        Apache5HttpClient.Builder http = Apache5HttpClient.builder()
+                .connectionTimeout(timeout)
+                .socketTimeout(timeout)
+                .proxyConfiguration(ProxyConfiguration.builder()
+                        .useSystemPropertyValues(false)
+                        .useEnvironmentVariableValues(false)
+                        .build())
+                .httpRoutePlanner(new SystemDefaultRoutePlanner(proxy))
+                .credentialsProvider((scope, context) -> proxy.login(scope.getHost(), scope.getPort())
+                        .<Credentials>map(
+                                login -> new UsernamePasswordCredentials(login.getUserName(), login.getPassword()))
+                        .orElseGet(() -> new SystemDefaultCredentialsProvider().getCredentials(scope, context)));
+        trustBundle
+                .map(S3BucketBuilder::trustManagers)
+                .ifPresent(managers -> http.tlsTrustManagersProvider(() -> managers));
+        return http;
     }
 
     private static TrustManager[] trustManagers(String pem) {

@@ -59,7 +59,7 @@ final class S3Failures {
                 ? new HcpException(
                         ErrorKind.BLOCKED,
                         problem,
-                        "create the bucket, with object lock if locking is configured; correct its region; or grant the permissions that docs/operations/buckets.md lists",
+                        "create the bucket, with object lock if locking is configured; correct its region or addressing style; or grant the permissions that docs/operations/buckets.md lists",
                         e)
                 : new HcpException(ErrorKind.IO, problem, "retry", e);
     }

@@ -2,6 +2,7 @@ package io.hcp.core.internal.component;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.net.EnvironmentProxy;
 import io.hcp.api.progress.ProgramActivity;
 import io.hcp.core.internal.files.FileTree;
 import io.hcp.core.internal.files.LogTail;
@@ -35,7 +36,7 @@ final class DownloadSource implements Source.SequentialSource {
         this.platform = platform;
         this.cache = cache;
         this.progress = progress;
-        this.downloader = new Downloader(settings.limits());
+        this.downloader = new Downloader(settings.limits(), new EnvironmentProxy(settings.environment()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.component;
 
+import io.hcp.api.net.EnvironmentProxy;
 import io.hcp.core.internal.component.DownloadFailure.Scope;
 import io.hcp.core.internal.tenant.BoundedText;
 import io.hcp.core.internal.threads.DaemonThreads;
@@ -50,12 +51,13 @@ final class Downloader {
      */
     private final ExecutorService requests;
 
-    Downloader(ResolverLimits limits) {
+    Downloader(ResolverLimits limits, EnvironmentProxy proxy) {
         this.limits = limits;
         this.requests = Executors.newCachedThreadPool(DaemonThreads.named("hcp-download-"));
         this.client = HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(limits.connect())
+                .proxy(proxy)
                 .followRedirects(HttpClient.Redirect.NORMAL) // NORMAL never redirects from https to http.
                 .build();
     }
