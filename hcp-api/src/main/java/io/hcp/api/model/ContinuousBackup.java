@@ -59,7 +59,7 @@ public abstract class ContinuousBackup implements WithContinuousBackup {
     public abstract Optional<String> endpointCa();
 
     /**
-     * Whether to write the backup with the Barman Cloud plugin, which CloudNativePG requires after version 1.32.
+     * Whether to write the backup with the Barman Cloud plugin, which CloudNativePG requires from version 1.32 on.
      * Default: false. Changing this setting restarts the PostgreSQL instances one at a time. The existing backups are
      * kept.
      */

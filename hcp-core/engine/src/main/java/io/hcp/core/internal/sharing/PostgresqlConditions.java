@@ -17,6 +17,7 @@ import java.time.temporal.TemporalAdjusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -33,6 +34,10 @@ record PostgresqlConditions(DataStore store, PostgresqlClient.Server server, Opt
     private static final int YEARS_MAINTAINED = 5;
     private static final int MONTHS_BETWEEN_RELEASES = 3;
     private static final int SHOWN = 20;
+
+    /** The databases that cloud providers keep for themselves. Their customers cannot change who may connect. */
+    private static final Set<String> OF_PROVIDERS =
+            Set.of("cloudsqladmin", "alloydbadmin", "alloydbmetadata", "rdsadmin", "azure_maintenance", "azure_sys");
 
     List<Condition> at(Instant now) {
         List<Condition> all = new ArrayList<>(List.of(isolated(), current(LocalDate.ofInstant(now, ZoneOffset.UTC))));
@@ -52,12 +57,15 @@ record PostgresqlConditions(DataStore store, PostgresqlClient.Server server, Opt
 
     private Condition isolated() {
         String type = "Isolated";
-        return server.open().isEmpty()
+        List<String> open = server.open().stream()
+                .filter(name -> !OF_PROVIDERS.contains(name))
+                .toList();
+        return open.isEmpty()
                 ? new Condition(type, Status.TRUE, "NoOpenDatabases", "tenants can connect only to their own databases")
                 : problem(
                         type,
                         "OpenDatabases",
-                        "tenants can connect to databases " + server.open(),
+                        "tenants can connect to databases " + open,
                         "run REVOKE CONNECT ON DATABASE ... FROM PUBLIC for each of them, and grant CONNECT to the roles that need it");
     }
 

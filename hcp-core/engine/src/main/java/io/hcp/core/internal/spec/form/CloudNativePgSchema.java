@@ -66,7 +66,7 @@ final class CloudNativePgSchema {
                             (b, name) -> b.endpointCa(name))))),
             Field.flag(
                     "plugin",
-                    "Whether to archive with the Barman Cloud plugin, which CloudNativePG requires after 1.32. Changing this restarts the PostgreSQL instances.",
+                    "Whether to archive with the Barman Cloud plugin, which CloudNativePG requires from 1.32 on. Changing this restarts the PostgreSQL instances.",
                     ContinuousBackup::plugin,
                     (b, plugin) -> b.plugin(plugin)),
             Field.optional(

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.CloudNativePg;
+import io.hcp.core.internal.cluster.datastore.cnpg.objects.ArchiveChecksums;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.ArchiveHistory;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.DatabaseDefaults;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.DatabaseObjects;
@@ -48,7 +49,8 @@ public record DatabaseLifecycle(UnderCluster cluster, Time time) {
                 store.name(),
                 uid,
                 DatabaseDefaults.complete(desired, live),
-                ArchiveHistory.of(live));
+                ArchiveHistory.of(live),
+                ArchiveChecksums.of(live));
     }
 
     private static Optional<String> madeFor(ClusterObject found) {

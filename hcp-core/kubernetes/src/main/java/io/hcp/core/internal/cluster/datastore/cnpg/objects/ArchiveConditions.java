@@ -8,7 +8,7 @@ import java.util.Map;
 
 /** Derives a DataStore's WAL archiving and backup conditions from the status of its PostgreSQL cluster. No I/O. */
 public final class ArchiveConditions {
-    private static final String ARCHIVING = "ContinuousArchiving";
+    static final String ARCHIVING = "ContinuousArchiving";
     private static final String BASE_BACKUP = "LastBackupSucceeded";
     private static final String SUPPORTED = "ArchiveSupported";
 
@@ -30,7 +30,7 @@ public final class ArchiveConditions {
                                 SUPPORTED,
                                 Status.FALSE,
                                 "BuiltInArchive",
-                                "CloudNativePG 1.32 is the last version that archives without a plugin. Remedy: install the Barman Cloud plugin, and set spec.cloudNativePg.backup.plugin")
+                                "CloudNativePG 1.31 is the last version that archives without a plugin. Remedy: install the Barman Cloud plugin, and set spec.cloudNativePg.backup.plugin")
                         : new Condition(
                                 SUPPORTED, Status.TRUE, "Plugin", "the Barman Cloud plugin writes the archive"));
     }

@@ -2,16 +2,18 @@ package io.hcp.core.internal.cluster.datastore.cnpg.objects;
 
 import io.hcp.api.model.ComputeResources;
 import io.hcp.api.model.ContinuousBackup;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Renders the archive settings of a PostgreSQL cluster, for the Barman Cloud plugin or for CloudNativePG's built-in
- * archiving (up to version 1.32). No I/O.
+ * archiving (up to version 1.31). No I/O.
  */
-record ArchiveSettings(String store, ContinuousBackup backup) {
+record ArchiveSettings(String store, ContinuousBackup backup, ArchiveChecksums checksums) {
     private static final String PLUGIN = "barman-cloud.cloudnative-pg.io";
 
     /** Returns the Cluster fields needed to read or write the archive. */
@@ -28,7 +30,17 @@ record ArchiveSettings(String store, ContinuousBackup backup) {
     }
 
     private Optional<Object> environment() {
-        return backup.region().map(region -> List.of(Map.of("name", "AWS_DEFAULT_REGION", "value", region)));
+        List<Map<String, String>> variables = new ArrayList<>();
+        backup.region().ifPresent(region -> variables.add(Map.of("name", "AWS_DEFAULT_REGION", "value", region)));
+        if (omitsChecksums()) {
+            Stream.of("AWS_REQUEST_CHECKSUM_CALCULATION", "AWS_RESPONSE_CHECKSUM_VALIDATION")
+                    .forEach(name -> variables.add(Map.of("name", name, "value", "when_required")));
+        }
+        return variables.isEmpty() ? Optional.empty() : Optional.of(variables);
+    }
+
+    boolean omitsChecksums() {
+        return backup.endpointUrl().isPresent() && checksums == ArchiveChecksums.WHEN_REQUIRED;
     }
 
     /** Returns the Cluster fields that enable writing an archive. */

@@ -30,7 +30,12 @@ import java.util.TreeMap;
  * @see <a href="https://cloudnative-pg.io/documentation/1.30/cloudnative-pg.v1/">CloudNativePG API reference</a>
  */
 public record DatabaseObjects(
-        String namespace, String store, String storeUid, CloudNativePg desired, ArchiveHistory archives) {
+        String namespace,
+        String store,
+        String storeUid,
+        CloudNativePg desired,
+        ArchiveHistory archives,
+        ArchiveChecksums checksums) {
     /** The label on every object created for a datastore. Its value is the DataStore's UID at creation time. */
     public static final String STORE_UID = ObjectMetadata.STORE_UID_LABEL;
 
@@ -106,17 +111,20 @@ public record DatabaseObjects(
                                         "GRANT CONNECT ON DATABASE hcp TO pg_monitor"))));
         archive().ifPresent(archive -> spec.putAll(archive.writing(serverName(archives.present()))));
         ClusterObject cluster = object(Kind.DATABASE_CLUSTER, store).with(spec, "spec");
+        if (archive().filter(ArchiveSettings::omitsChecksums).isPresent()) {
+            cluster = cluster.withAnnotation(ArchiveChecksums.ANNOTATION, "when_required");
+        }
         return archives.former().isEmpty()
                 ? cluster
                 : cluster.with(archives.text(), "metadata", "annotations", ArchiveHistory.ANNOTATION);
     }
 
     public DatabaseObjects with(ArchiveHistory history) {
-        return new DatabaseObjects(namespace, store, storeUid, desired, history);
+        return new DatabaseObjects(namespace, store, storeUid, desired, history, checksums);
     }
 
     private Optional<ArchiveSettings> archive() {
-        return desired.backup().map(backup -> new ArchiveSettings(store, backup));
+        return desired.backup().map(backup -> new ArchiveSettings(store, backup, checksums));
     }
 
     /**

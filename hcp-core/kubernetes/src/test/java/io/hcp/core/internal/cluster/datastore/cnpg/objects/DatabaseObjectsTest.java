@@ -25,7 +25,45 @@ class DatabaseObjectsTest {
     private static final ArchiveHistory NONE = ArchiveHistory.of(Optional.empty());
 
     private static DatabaseObjects objects(CloudNativePg desired) {
-        return new DatabaseObjects("tenants", "db", "uid", desired, NONE);
+        return new DatabaseObjects("tenants", "db", "uid", desired, NONE, ArchiveChecksums.of(Optional.empty()));
+    }
+
+    private static CloudNativePg withEndpoint(boolean plugin) {
+        return DESIRED.withBackup(DESIRED.backup()
+                .orElseThrow()
+                .withEndpointUrl("https://objects.example.com")
+                .withPlugin(plugin));
+    }
+
+    @Test
+    void cluster_otherStoreThanAws_sendsChecksumsOnlyWhenRequired() {
+        List<Map<String, Object>> variables = List.of(
+                Map.of("name", "AWS_REQUEST_CHECKSUM_CALCULATION", "value", "when_required"),
+                Map.of("name", "AWS_RESPONSE_CHECKSUM_VALIDATION", "value", "when_required"));
+        DatabaseObjects plugin = objects(withEndpoint(true));
+
+        assertThat(objects(withEndpoint(false)).cluster().objects("spec", "env"))
+                .containsAll(variables);
+        assertThat(plugin.objectStore(plugin.cluster().with("1", "metadata", "uid"))
+                        .orElseThrow()
+                        .objects("spec", "instanceSidecarConfiguration", "env"))
+                .containsAll(variables);
+        assertThat(ArchiveChecksums.of(Optional.of(plugin.cluster()))).isEqualTo(ArchiveChecksums.WHEN_REQUIRED);
+    }
+
+    @Test
+    void checksums_clusterOfAnEarlierVersion_changeOnlyIfItsArchiveFails() {
+        ClusterObject earlier = new DatabaseObjects(
+                        "tenants", "db", "uid", withEndpoint(false), NONE, ArchiveChecksums.SDK_DEFAULT)
+                .cluster();
+        ClusterObject failing = earlier.with(
+                List.of(Map.of("type", "ContinuousArchiving", "status", "False", "message", "exit status 4")),
+                "status",
+                "conditions");
+
+        assertThat(earlier.objects("spec", "env")).hasSize(1);
+        assertThat(ArchiveChecksums.of(Optional.of(earlier))).isEqualTo(ArchiveChecksums.SDK_DEFAULT);
+        assertThat(ArchiveChecksums.of(Optional.of(failing))).isEqualTo(ArchiveChecksums.WHEN_REQUIRED);
     }
 
     @Test
@@ -108,5 +146,6 @@ class DatabaseObjectsTest {
         assertThat(ArchiveConditions.of(cluster))
                 .extracting(condition -> condition.type() + " " + condition.status())
                 .containsExactly("ContinuousArchiving FALSE", "LastBackupSucceeded UNKNOWN", "ArchiveSupported FALSE");
+        assertThat(ArchiveConditions.of(cluster).get(2).message()).startsWith("CloudNativePG 1.31 is the last version");
     }
 }
