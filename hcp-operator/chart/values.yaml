@@ -20,6 +20,8 @@ bucket:
   url: ""
   # The URL of the object store, if it is not AWS S3.
   endpoint: ""
+  # Puts the bucket's name into the host name of the endpoint, instead of into the path.
+  virtualHostedStyle: false
   region: ""
   # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Without one, the IAM role of the pod is used.
   secretName: ""
@@ -28,9 +30,36 @@ bucket:
   # Locks new snapshots for this number of days in compliance mode.
   lockDays: 0
 
-# Measures requests, CPU and memory of each tenant once a minute, in each instance.
+# With a bucket, a snapshot is written to the node's disk before its upload. Up to eight are in progress for each namespace.
+spool:
+  # The request for ephemeral-storage, unless resources has one.
+  request: 1Gi
+  # If set, the pod is evicted when it stores more.
+  sizeLimit: ""
+
+monitoring:
+  # Measures requests, CPU and memory of each tenant once a minute, in each instance. CPU and memory need metrics-server.
+  measureTenants: true
+  # The next three need the CRDs of the Prometheus Operator.
+  # A ServiceMonitor for the operator's metrics.
+  serviceMonitor: false
+  # A PodMonitor for the components of all tenants. The operator then serves their metrics, without authentication.
+  scrapeTenants: false
+  # A PrometheusRule with the alerts of files/alerts.yaml.
+  alerts: false
+  # Labels of these three objects, by which your Prometheus selects them.
+  labels: {}
+  # The URL of your copy of docs/troubleshooting/alerts.md, to which the alerts link.
+  runbookUrl: ""
+  # A ConfigMap with two Grafana dashboards, with label grafana_dashboard.
+  dashboards: false
+
+# Takes CPU and memory from the kubelets, for clusters without metrics-server. Implies monitoring.measureTenants.
 # This grants "get nodes/proxy", which also allows running commands in any pod of the cluster.
 usage: false
+
+# Lets the operator adopt tenants from Kamaji, in the namespaces that it manages.
+kamajiAdoption: false
 
 # Refuses to delete a namespace while a tenant in it has deletion policy Retain or Snapshot.
 protectNamespaces: false

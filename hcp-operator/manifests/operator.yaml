@@ -32,10 +32,16 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - ''
+  resources:
+  - nodes
+  verbs:
+  - list
+- apiGroups:
+  - metrics.k8s.io
   resources:
   - nodes
   verbs:
@@ -76,7 +82,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io
@@ -126,6 +132,18 @@ rules:
   verbs:
   - create
   - delete
+- apiGroups:
+  - hcp.io
+  resources:
+  - tenantoperations
+  verbs:
+  - create
+- apiGroups:
+  - metrics.k8s.io
+  resources:
+  - pods
+  verbs:
+  - list
 - apiGroups:
   - hcp.io
   resources:
@@ -348,7 +366,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - ''
@@ -365,7 +383,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io
@@ -407,7 +425,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io
@@ -433,7 +451,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io
@@ -502,6 +520,7 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: hcp-operator}
+      annotations: {"cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes":"tmp"}
     spec:
       serviceAccountName: hcp-operator
       tolerations: [{"effect":"NoExecute","key":"node.kubernetes.io/not-ready","operator":"Exists","tolerationSeconds":30},{"effect":"NoExecute","key":"node.kubernetes.io/unreachable","operator":"Exists","tolerationSeconds":30}]
@@ -525,6 +544,7 @@ spec:
           args:
             - run
             - --snapshots=/snapshots
+            - --usage
           ports:
             - {name: metrics, containerPort: 8080}
           startupProbe:
@@ -550,7 +570,8 @@ spec:
             - {name: tmp, mountPath: /tmp}
             - {name: snapshots, mountPath: /snapshots}
       volumes:
-        - {name: tmp, emptyDir: {}}
+        - name: tmp
+          emptyDir: {}
         - name: snapshots
           persistentVolumeClaim:
             claimName: "hcp-snapshots"

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -623,9 +623,14 @@ spec:
                       image:
                         description: Full name of the container image.
                         type: string
+                      command:
+                        description: Command to run. Defaults to the image's entrypoint.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
                       args:
-                        description: Arguments to the entrypoint. Must not contain
-                          secrets.
+                        description: Arguments to the command. Must not contain secrets.
                         items:
                           type: string
                         type: array
@@ -707,6 +712,99 @@ spec:
                                     < 0
                                   message: use a size below 8192Pi
                             type: object
+                        type: object
+                      volumeMounts:
+                        description: Mounts of additionalVolumes in the plugin's container.
+                        items:
+                          description: A mount of a volume in a container.
+                          properties:
+                            name:
+                              description: Name of a volume in additionalVolumes.
+                              type: string
+                            mountPath:
+                              description: Absolute path in the container at which
+                                the volume is mounted.
+                              type: string
+                            subPath:
+                              description: Path within the volume to mount. Defaults
+                                to the volume's root.
+                              type: string
+                            readOnly:
+                              description: Whether the volume is mounted read-only.
+                                Defaults to false.
+                              type: boolean
+                          required:
+                          - name
+                          - mountPath
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      livenessProbe:
+                        description: Probe that checks whether the plugin is alive.
+                          The plugin is restarted if it fails.
+                        properties:
+                          httpGet:
+                            description: HTTP GET request that must succeed.
+                            properties:
+                              port:
+                                description: Port number to send the request to.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                              path:
+                                description: Path of the request. Defaults to /.
+                                type: string
+                              scheme:
+                                description: Scheme of the request. Defaults to HTTP.
+                                enum:
+                                - HTTP
+                                - HTTPS
+                                type: string
+                            required:
+                            - port
+                            type: object
+                          tcpSocket:
+                            description: TCP connection that must succeed.
+                            properties:
+                              port:
+                                description: Port number to connect to.
+                                format: int32
+                                maximum: 65535
+                                minimum: 1
+                                type: integer
+                            type: object
+                          exec:
+                            description: Command to run in the container.
+                            properties:
+                              command:
+                                description: Command and its arguments. The probe
+                                  succeeds if it exits with status 0.
+                                items:
+                                  type: string
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                          initialDelaySeconds:
+                            description: Number of seconds before the first probe.
+                              Defaults to 0.
+                            format: int32
+                            type: integer
+                          periodSeconds:
+                            description: Number of seconds between probes. Defaults
+                              to 10.
+                            format: int32
+                            type: integer
+                          timeoutSeconds:
+                            description: Number of seconds after which the probe times
+                              out. Defaults to 1.
+                            format: int32
+                            type: integer
+                          failureThreshold:
+                            description: Number of consecutive failures after which
+                              the probe is considered failed. Defaults to 3.
+                            format: int32
+                            type: integer
                         type: object
                     required:
                     - image
@@ -5578,7 +5676,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5986,8 +6084,8 @@ spec:
                         type: object
                       plugin:
                         description: Whether to archive with the Barman Cloud plugin,
-                          which CloudNativePG requires after 1.32. Changing this restarts
-                          the PostgreSQL instances.
+                          which CloudNativePG requires from 1.32 on. Changing this
+                          restarts the PostgreSQL instances.
                         type: boolean
                       retentionDays:
                         description: Number of days for which point-in-time recovery
@@ -6079,7 +6177,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6201,7 +6299,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6230,8 +6328,9 @@ spec:
       jsonPath: '.metadata.creationTimestamp'
     schema:
       openAPIV3Schema:
-        description: 'A one-time operation on a tenant: a restore, a key rotation
-          or an upgrade. Deleting this object cancels a restore.'
+        description: 'A one-time operation: a restore, a key rotation, an upgrade
+          of one or several tenants, or an adoption from Kamaji. Deleting this object
+          cancels a restore, and stops the waves of an upgrade.'
         properties:
           metadata:
             properties:
@@ -6247,6 +6346,12 @@ spec:
                 description: Name of the TenantControlPlane, in the same namespace.
                 maxLength: 40
                 pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+              tenantSelector:
+                description: Label selector, as for kubectl -l, of the tenants to
+                  upgrade in waves, instead of tenant. An empty string selects all
+                  tenants of the namespace.
+                maxLength: 4000
                 type: string
               restore:
                 description: Restore that replaces all of the tenant's data. The tenant
@@ -6367,13 +6472,47 @@ spec:
                 required:
                 - version
                 type: object
-            required:
-            - tenant
+              adopt:
+                description: Adoption of the running Kamaji tenant that has the same
+                  name and namespace.
+                properties:
+                  action:
+                    description: Start replaces Kamaji's pods. Confirm deletes Kamaji's
+                      resource, and cannot be undone. HandBack returns the tenant
+                      to Kamaji.
+                    enum:
+                    - Start
+                    - Confirm
+                    - HandBack
+                    type: string
+                  spec:
+                    description: 'For Start: the spec of the TenantControlPlane to
+                      create, as hcp kamaji convert prints it.'
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
+                  start:
+                    description: 'For Confirm and HandBack: the name of the TenantOperation
+                      that started the adoption.'
+                    maxLength: 253
+                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                    type: string
+                required:
+                - action
+                type: object
+                x-kubernetes-validations:
+                - rule: has(self.spec) == (self.action == 'Start')
+                  message: set spec for action Start, and only for it
+                - rule: has(self.start) == (self.action != 'Start')
+                  message: set start for actions Confirm and HandBack, and only for
+                    them
             type: object
             x-kubernetes-validations:
-            - rule: '[has(self.restore), has(self.rotate), has(self.upgrade)].exists_one(set,
+            - rule: '[has(self.restore), has(self.rotate), has(self.upgrade), has(self.adopt)].exists_one(set,
                 set)'
-              message: set exactly one of restore, rotate and upgrade
+              message: set exactly one of restore, rotate, upgrade and adopt
+            - rule: 'has(self.tenantSelector) ? has(self.upgrade) && !has(self.tenant)
+                : has(self.tenant)'
+              message: set tenant, or for an upgrade either tenant or tenantSelector
             - rule: self == oldSelf
               message: 'spec is immutable: create a new object instead'
           apiVersion:
@@ -6413,7 +6552,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6523,7 +6662,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6655,7 +6794,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 spec:
   group: hcp.io
   scope: Namespaced

@@ -6,6 +6,13 @@
 {{- if and $bucket.url .Values.snapshots.enabled }}
 {{- fail "bucket.url: snapshots are kept either in a bucket or on a volume. Remedy: set snapshots.enabled=false; the volume is kept" }}
 {{- end }}
+{{- /* "helm upgrade --reuse-values" from an earlier chart has neither of these. */}}
+{{- $monitoring := .Values.monitoring | default dict }}
+{{- $spool := .Values.spool | default dict }}
+{{- $resources := .Values.resources | default dict | deepCopy }}
+{{- if and $bucket.url $spool.request (not (contains "ephemeral-storage" (toJson $resources))) }}
+{{- $resources = merge $resources (dict "requests" (dict "ephemeral-storage" $spool.request)) }}
+{{- end }}
 {{- $env := .Values.env | default list }}
 {{- with $bucket.region }}
 {{- $env = append $env (dict "name" "AWS_REGION" "value" .) }}
@@ -34,9 +41,7 @@ spec:
   template:
     metadata:
       labels: {app.kubernetes.io/name: hcp-operator}
-      {{- with .Values.podAnnotations }}
-      annotations: {{ toJson . }}
-      {{- end }}
+      annotations: {{ merge (dict) (.Values.podAnnotations | default dict) (dict "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes" "tmp") | toJson }}
     spec:
       serviceAccountName: hcp-operator
       {{- range $field := list "imagePullSecrets" "nodeSelector" "priorityClassName" }}
@@ -75,14 +80,20 @@ spec:
             {{- with $bucket.endpoint }}
             - {{ printf "--bucket-endpoint=%s" . | quote }}
             {{- end }}
+            {{- if $bucket.virtualHostedStyle }}
+            - --bucket-virtual-hosted
+            {{- end }}
             {{- if $bucket.caSecretName }}
             - --bucket-ca=/bucket-ca/ca.crt
             {{- end }}
             {{- with $bucket.lockDays }}
             - --bucket-lock-days={{ int . }}
             {{- end }}
-            {{- if .Values.usage }}
+            {{- if or .Values.usage (dig "measureTenants" true $monitoring) }}
             - --usage
+            {{- end }}
+            {{- if $monitoring.scrapeTenants }}
+            - --component-metrics
             {{- end }}
           {{- with $bucket.secretName }}
           envFrom:
@@ -101,7 +112,7 @@ spec:
             httpGet: {path: /healthz, port: metrics}
             timeoutSeconds: 10
             failureThreshold: 6
-          resources: {{- toYaml .Values.resources | nindent 12 }}
+          resources: {{- toYaml $resources | nindent 12 }}
           terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             allowPrivilegeEscalation: false
@@ -116,7 +127,8 @@ spec:
             - {name: snapshots, mountPath: /snapshots}
             {{- end }}
       volumes:
-        - {name: tmp, emptyDir: {}}
+        - name: tmp
+          emptyDir: { {{- with $spool.sizeLimit }}sizeLimit: {{ . | quote }}{{ end -}} }
         {{- with $bucket.caSecretName }}
         - name: bucket-ca
           secret: {secretName: {{ . | quote -}} }

@@ -6,10 +6,16 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - ''
+  resources:
+  - nodes
+  verbs:
+  - list
+- apiGroups:
+  - metrics.k8s.io
   resources:
   - nodes
   verbs:
@@ -49,7 +55,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io
@@ -99,6 +105,18 @@ rules:
   verbs:
   - create
   - delete
+- apiGroups:
+  - hcp.io
+  resources:
+  - tenantoperations
+  verbs:
+  - create
+- apiGroups:
+  - metrics.k8s.io
+  resources:
+  - pods
+  verbs:
+  - list
 - apiGroups:
   - hcp.io
   resources:
@@ -312,6 +330,28 @@ rules:
   verbs:
   - get
   - update
+{{- if .Values.kamajiAdoption }}
+- apiGroups:
+  - kamaji.clastix.io
+  resources:
+  - tenantcontrolplanes
+  verbs:
+  - get
+  - update
+  - delete
+- apiGroups:
+  - hcp.io
+  resources:
+  - tenantcontrolplanes
+  verbs:
+  - delete
+- apiGroups:
+  - ''
+  resources:
+  - services
+  verbs:
+  - update
+{{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -320,7 +360,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - ''
@@ -336,7 +376,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io
@@ -377,7 +417,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io
@@ -402,7 +442,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '13'
+    hcp.io/crd-revision: '14'
 rules:
 - apiGroups:
   - hcp.io

@@ -10,9 +10,8 @@ import io.hcp.api.usage.ProgramUsage;
 import io.hcp.api.usage.TenantShare;
 import io.hcp.api.usage.TenantUsage;
 import io.hcp.api.usage.TunnelUsage;
+import io.hcp.micrometer.GaugeFamily.Row;
 import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.core.instrument.MultiGauge;
-import io.micrometer.core.instrument.MultiGauge.Row;
 import io.micrometer.core.instrument.Tags;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Publishes the resource usage of all tenants as Micrometer gauges. Each measurement replaces the previous values. Not
@@ -35,7 +35,7 @@ final class FleetGauges {
     private static final double NANOS = 1e9;
 
     private final MeterRegistry registry;
-    private final Map<UsageGauge, MultiGauge> gauges = new EnumMap<>(UsageGauge.class);
+    private final Map<UsageGauge, GaugeFamily> gauges = new EnumMap<>(UsageGauge.class);
 
     FleetGauges(MeterRegistry registry) {
         this.registry = registry;
@@ -49,10 +49,9 @@ final class FleetGauges {
         put(
                 UsageGauge.TENANT_CERTIFICATE_EXPIRY,
                 List.copyOf(expiries.entrySet()),
-                tenant -> List.of(Row.of(
+                tenant -> List.of(new Row(
                         Tags.of(TENANT, tenant.getKey()),
-                        tenant.getValue(),
-                        end -> seconds(Duration.between(clock.instant(), end)))));
+                        () -> seconds(Duration.between(clock.instant(), tenant.getValue())))));
     }
 
     void show(FleetUsage fleet) {
@@ -98,7 +97,7 @@ final class FleetGauges {
                         .filter(measured)
                         .map(ProgramUsage::component)
                         .distinct()
-                        .<Row<?>>map(component -> Row.of(
+                        .map(component -> Row.of(
                                 Tags.of(TENANT, usage.tenant(), "component", component.binaryName()),
                                 value.value(usage, component)))
                         .toList());
@@ -112,7 +111,7 @@ final class FleetGauges {
         apis(UsageGauge.TENANT_API_INFLIGHT, tenants, ApiUsage::inFlight);
         apis(UsageGauge.TENANT_API_WATCHES, tenants, ApiUsage::watches);
         put(UsageGauge.TENANT_API_LATENCY, tenants, usage -> {
-            List<Row<?>> rows = new ArrayList<>();
+            List<Row> rows = new ArrayList<>();
             usage.api()
                     .ifPresent(api -> api.latencies()
                             .forEach((verb, latency) ->
@@ -131,11 +130,11 @@ final class FleetGauges {
                 tenants,
                 usage -> usage.api().stream()
                         .flatMapToLong(api -> api.datastoreBytes().stream())
-                        .<Row<?>>mapToObj(bytes -> row(usage, (double) bytes))
+                        .mapToObj(bytes -> row(usage, (double) bytes))
                         .toList());
     }
 
-    private static List<Row<?>> quantiles(Tags tags, Latency latency) {
+    private static List<Row> quantiles(Tags tags, Latency latency) {
         return List.of(
                 Row.of(tags.and("quantile", "0.5"), seconds(latency.p50())),
                 Row.of(tags.and("quantile", "0.9"), seconds(latency.p90())),
@@ -150,14 +149,12 @@ final class FleetGauges {
         put(
                 UsageGauge.NODE_CPU,
                 nodes,
-                node -> node.cpu().stream()
-                        .<Row<?>>mapToObj(cpu -> row(node, cpu))
-                        .toList());
+                node -> node.cpu().stream().mapToObj(cpu -> row(node, cpu)).toList());
         put(
                 UsageGauge.NODE_MEMORY,
                 nodes,
                 node -> node.memoryBytes().stream()
-                        .<Row<?>>mapToObj(bytes -> row(node, (double) bytes))
+                        .mapToObj(bytes -> row(node, (double) bytes))
                         .toList());
         node(UsageGauge.NODE_CPU_ALLOCATABLE, nodes, NodeUsage::allocatableCpu);
         node(UsageGauge.NODE_MEMORY_ALLOCATABLE, nodes, NodeUsage::allocatableMemoryBytes);
@@ -176,7 +173,7 @@ final class FleetGauges {
                 gauge,
                 tenants,
                 usage -> usage.api().stream()
-                        .<Row<?>>map(api -> row(usage, value.applyAsDouble(api)))
+                        .map(api -> row(usage, value.applyAsDouble(api)))
                         .toList());
     }
 
@@ -185,7 +182,7 @@ final class FleetGauges {
                 gauge,
                 tenants,
                 usage -> usage.tunnel().stream()
-                        .<Row<?>>map(tunnel -> row(usage, value.applyAsDouble(tunnel)))
+                        .map(tunnel -> row(usage, value.applyAsDouble(tunnel)))
                         .toList());
     }
 
@@ -193,20 +190,20 @@ final class FleetGauges {
         put(gauge, nodes, node -> List.of(row(node, value.applyAsDouble(node))));
     }
 
-    private static Row<?> row(TenantUsage usage, double value) {
+    private static Row row(TenantUsage usage, double value) {
         return Row.of(Tags.of(TENANT, usage.tenant()), value);
     }
 
-    private static Row<?> row(NodeUsage node, double value) {
+    private static Row row(NodeUsage node, double value) {
         return Row.of(Tags.of("node", node.name()), value);
     }
 
-    private <T> void put(UsageGauge gauge, List<T> all, Function<T, List<Row<?>>> rows) {
-        gauges.computeIfAbsent(gauge, key -> key.register(registry))
-                .register(all.stream().flatMap(one -> rows.apply(one).stream()).toList(), true);
+    private <T> void put(UsageGauge gauge, List<T> all, Function<T, List<Row>> rows) {
+        gauges.computeIfAbsent(gauge, key -> new GaugeFamily(key.register(registry)))
+                .show(all.stream().flatMap(one -> rows.apply(one).stream()));
     }
 
     void clear() {
-        gauges.values().forEach(gauge -> gauge.register(List.of(), true));
+        gauges.values().forEach(gauge -> gauge.show(Stream.empty()));
     }
 }

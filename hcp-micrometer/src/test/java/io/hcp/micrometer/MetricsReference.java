@@ -6,19 +6,26 @@ import java.util.stream.Collectors;
 
 /** Renders {@code docs/reference/metrics.md} from a Prometheus scrape. */
 final class MetricsReference {
-    private static final String INTRODUCTION = """
+    private static final String PAGE = """
             # Metrics
 
-            `hcp-micrometer` exports these metrics, and so does the operator with chart value `usage`. [Monitoring](../operations/monitoring.md) has the set-up and alert rules.
-            The operator adds label `tenant_namespace` to each, and has [metrics of its own](../operations/operator.md#metrics).
+            The operator exports these metrics with the chart's defaults, and adds label `tenant_namespace` to each. It also has [metrics of its own](../operations/operator.md#metrics).
+            In a Java application, `hcp-micrometer` exports them. [Monitoring](../operations/monitoring.md) has the set-up, alerts and dashboards.
 
-            These are the Prometheus names. In other systems, the names have dots and no unit suffix. Usage gauges cover the last minute, and a value that could not be measured is absent.
+            These are the Prometheus names. In other systems, the names have dots and no unit suffix. `TenantMetricsTest` generates this page with `-Dhcp.goldens=write`.
 
-            `TenantMetricsTest` generates this page with `-Dhcp.goldens=write`.
+            ## Status
 
-            | Name | Type | Labels | Meaning |
-            |---|---|---|---|
-            """;
+            `StatusMetrics` updates these every five seconds. Each instance of the operator reports all tenants and datastores, but only its own reconciles.
+
+            %s
+            ## Usage
+
+            `TenantMetrics` measures these once a minute. A value that could not be measured is absent.
+
+            %s""";
+
+    private static final String HEADER = "| Name | Type | Labels | Meaning |\n|---|---|---|---|\n";
 
     /** Matches the name, the description, the type and the first sample of a metric. */
     private static final Pattern METRIC = Pattern.compile("# HELP (\\w+) (.*)\n# TYPE \\w+ (\\w+)\n(.*)");
@@ -27,11 +34,12 @@ final class MetricsReference {
 
     private MetricsReference() {}
 
-    static String page(String scrape) {
-        return METRIC.matcher(scrape)
-                .results()
-                .map(MetricsReference::row)
-                .collect(Collectors.joining("", INTRODUCTION, ""));
+    static String page(String status, String usage) {
+        return PAGE.formatted(table(status), table(usage));
+    }
+
+    private static String table(String scrape) {
+        return METRIC.matcher(scrape).results().map(MetricsReference::row).collect(Collectors.joining("", HEADER, ""));
     }
 
     private static String row(MatchResult metric) {

@@ -164,7 +164,7 @@ class TenantMetricsTest {
     @Test
     void reference_isGeneratedFromAScrape() throws IOException {
         Path page = DOCS.resolve("reference/metrics.md");
-        String expected = MetricsReference.page(scrapeAllMetrics());
+        String expected = MetricsReference.page(new StatusMetricsTest().scrape(), scrapeAllMetrics());
         if (System.getProperty("hcp.goldens", "").equals("write")) {
             Files.writeString(page, expected);
         }
@@ -179,6 +179,7 @@ class TenantMetricsTest {
         Set<String> names = names("# TYPE (hcp_\\w+)", scrapeAllMetrics());
 
         assertThat(names).filteredOn(name -> !name.startsWith("hcp_usage_")).hasSameSizeAs(UsageGauge.values());
+        names.addAll(names("# TYPE (hcp_\\w+)", new StatusMetricsTest().scrape()));
         assertThat(names).containsAll(names("(hcp_\\w+)", Files.readString(DOCS.resolve("operations/monitoring.md"))));
     }
 

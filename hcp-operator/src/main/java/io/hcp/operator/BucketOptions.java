@@ -4,6 +4,7 @@ import io.hcp.core.SnapshotBucket;
 import io.hcp.datastore.s3.S3Bucket;
 import io.hcp.datastore.s3.S3BucketBuilder;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,14 +18,21 @@ import java.util.stream.Stream;
  * The command-line options for the snapshot bucket, which has a folder for each namespace. Region and credentials come
  * from the AWS SDK's default provider chains.
  */
-record BucketOptions(String url, Optional<String> endpoint, Optional<Path> authorities, Optional<Duration> lock) {
+record BucketOptions(
+        String url,
+        Optional<String> endpoint,
+        Optional<Path> authorities,
+        Optional<Duration> lock,
+        boolean virtualHosted) {
     private static final String URL = "--bucket";
     private static final String ENDPOINT = "--bucket-endpoint";
     private static final String CA = "--bucket-ca";
+    private static final String VIRTUAL_HOSTED = "--bucket-virtual-hosted";
     private static final String LOCK = "--bucket-lock-days";
 
     static boolean isOption(String argument) {
-        return Stream.of(URL, ENDPOINT, CA, LOCK).anyMatch(option -> argument.startsWith(option + "="));
+        return argument.equals(VIRTUAL_HOSTED)
+                || Stream.of(URL, ENDPOINT, CA, LOCK).anyMatch(option -> argument.startsWith(option + "="));
     }
 
     static Optional<BucketOptions> parse(List<String> arguments) {
@@ -35,7 +43,11 @@ record BucketOptions(String url, Optional<String> endpoint, Optional<Path> autho
         }
         Optional<S3BucketBuilder> unused = url.map(S3Bucket::builder); // This throws if the URL is malformed.
         return url.map(known -> new BucketOptions(
-                known, value(arguments, ENDPOINT), value(arguments, CA).map(Path::of), lock));
+                known,
+                value(arguments, ENDPOINT),
+                value(arguments, CA).map(Path::of),
+                lock,
+                arguments.contains(VIRTUAL_HOSTED)));
     }
 
     /** Returns the value of a command-line option. If the option is repeated, the last value wins. */
@@ -75,6 +87,9 @@ record BucketOptions(String url, Optional<String> endpoint, Optional<Path> autho
         endpoint.ifPresent(bucket::endpoint);
         authorities.map(file -> read(CA, file)).ifPresent(bucket::trust);
         lock.ifPresent(bucket::lockFor);
+        if (virtualHosted) {
+            bucket.virtualHostedStyle();
+        }
         return bucket.build();
     }
 

@@ -19,8 +19,10 @@ public final class Main {
               --bucket=s3://BUCKET/PATH    or in a bucket, with a folder for each namespace; AWS_* variables set region and credentials
               --bucket-endpoint=URL        the endpoint of an object store other than AWS S3
               --bucket-ca=FILE             the CA certificates of that endpoint
+              --bucket-virtual-hosted      puts the bucket's name into the host name of that endpoint, instead of the path
               --bucket-lock-days=DAYS      locks new snapshots in compliance mode
               --usage                      also measures requests, CPU and memory of each tenant
+              --component-metrics          also serves the metrics of tenants' components at /components/NAMESPACE/POD/COMPONENT
             hcp-operator plan NAMESPACE    prints what the operator would do with each tenant; changes nothing
             hcp-operator recover --bucket=URL --identity=FILE [OPTIONS] [NAMESPACE[/TENANT]...]
                                            restores the tenants that are in the bucket but not in the cluster

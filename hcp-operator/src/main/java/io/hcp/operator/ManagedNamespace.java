@@ -5,10 +5,12 @@ import io.hcp.api.progress.HcpListener;
 import io.hcp.api.progress.OperationState;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
+import io.hcp.core.Monitoring;
 import io.hcp.core.SnapshotDirectory;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 import io.hcp.datastore.s3.S3Bucket;
+import io.hcp.micrometer.StatusMetrics;
 import io.hcp.micrometer.TenantMetrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -45,7 +47,7 @@ final class ManagedNamespace implements AutoCloseable {
     private boolean warned;
     private boolean closed;
 
-    private record Maintenance(HostedControlPlanes hcp, TenantMetrics metrics) {}
+    private record Maintenance(HostedControlPlanes hcp, TenantMetrics metrics, StatusMetrics status) {}
 
     ManagedNamespace(
             KubernetesClient client,
@@ -95,6 +97,11 @@ final class ManagedNamespace implements AutoCloseable {
         }
     }
 
+    /** Returns empty while the operator does not reconcile this namespace. */
+    Optional<Monitoring> monitoring() {
+        return Optional.ofNullable(maintenance).map(running -> running.hcp().monitoring());
+    }
+
     private void start() {
         if (maintenance != null) {
             return;
@@ -112,7 +119,9 @@ final class ManagedNamespace implements AutoCloseable {
             throw e;
         }
         maintenance = new Maintenance(
-                hcp, options.usage() ? TenantMetrics.bind(hcp, meters) : TenantMetrics.bindCertificates(hcp, meters));
+                hcp,
+                options.usage() ? TenantMetrics.bind(hcp, meters) : TenantMetrics.bindCertificates(hcp, meters),
+                StatusMetrics.bind(hcp, meters));
         warned = false;
         LOG.info("reconciling the tenants of namespace {}", name);
     }
@@ -122,6 +131,7 @@ final class ManagedNamespace implements AutoCloseable {
         maintenance = null;
         if (running != null) {
             running.metrics().close();
+            running.status().close();
             running.hcp().close();
             LOG.info("stopped reconciling the tenants of namespace {}", name);
         }

@@ -18,6 +18,8 @@ import java.util.function.BooleanSupplier;
 
 /** Serves {@code /metrics} and {@code /healthz}. Neither causes a request to the cluster. */
 final class MetricsEndpoint implements AutoCloseable {
+    static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
+
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     /**
      * Runs concurrent HTTP requests on separate threads, so that a slow metrics scraper cannot delay the kubelet's
@@ -48,6 +50,10 @@ final class MetricsEndpoint implements AutoCloseable {
         server.start();
     }
 
+    void serve(ComponentMetrics components) {
+        server.createContext(ComponentMetrics.PATH, components);
+    }
+
     MeterRegistry registry() {
         return registry;
     }
@@ -56,10 +62,10 @@ final class MetricsEndpoint implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    private static void respond(HttpExchange exchange, int status, String text) throws IOException {
+    static void respond(HttpExchange exchange, int status, String text) throws IOException {
         try (exchange) {
             byte[] body = text.getBytes(StandardCharsets.UTF_8);
-            exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4; charset=utf-8");
+            exchange.getResponseHeaders().set("Content-Type", TEXT);
             exchange.sendResponseHeaders(status, body.length);
             exchange.getResponseBody().write(body);
         }

@@ -8,6 +8,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.CrdStatus;
 import io.hcp.core.KubernetesBackend;
 import io.hcp.datastore.s3.S3Bucket;
+import io.micrometer.core.instrument.Gauge;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,6 +55,13 @@ final class Operator implements AutoCloseable {
                 .runnableInformer(0)
                 .exceptionHandler((started, failure) -> started);
         this.metrics = new MetricsEndpoint(options.listen(), labelled::isRunning);
+        Gauge.builder("hcp.operator.namespaces", namespaces, Map::size)
+                .description("Namespaces with label " + LABEL + "=true")
+                .register(metrics.registry());
+        if (options.componentMetrics()) {
+            metrics.serve(new ComponentMetrics(
+                    name -> Optional.ofNullable(namespaces.get(name)).flatMap(ManagedNamespace::monitoring)));
+        }
     }
 
     static Operator start(KubernetesClient client, OperatorOptions options) {

@@ -12,7 +12,11 @@ import java.util.regex.Pattern;
 
 /** The options of {@code hcp-operator run}. */
 record OperatorOptions(
-        InetSocketAddress listen, Optional<Path> snapshots, Optional<BucketOptions> bucket, boolean usage) {
+        InetSocketAddress listen,
+        Optional<Path> snapshots,
+        Optional<BucketOptions> bucket,
+        boolean usage,
+        boolean componentMetrics) {
     private static final Pattern ADDRESS = Pattern.compile("(.*):(\\d{1,5})");
     private static final int DEFAULT_PORT = 8080;
     private static final int LAST_PORT = 65_535;
@@ -21,6 +25,7 @@ record OperatorOptions(
         InetSocketAddress listen = new InetSocketAddress(DEFAULT_PORT);
         Optional<Path> snapshots = Optional.empty();
         boolean usage = false;
+        boolean componentMetrics = false;
         Optional<BucketOptions> bucket = BucketOptions.parse(arguments);
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
@@ -33,15 +38,19 @@ record OperatorOptions(
                 snapshots = Optional.of(directory(value));
             } else if (argument.equals("--usage")) {
                 usage = true;
+            } else if (argument.equals("--component-metrics")) {
+                componentMetrics = true;
             } else {
                 throw invalid(
-                        "option", argument, "use --listen=HOST:PORT, --snapshots=DIRECTORY, --bucket=URL or --usage");
+                        "option",
+                        argument,
+                        "use --listen=HOST:PORT, --snapshots=DIRECTORY, --bucket=URL, --usage or --component-metrics");
             }
         }
         if (bucket.isPresent() && snapshots.isPresent()) {
             throw invalid("--snapshots", snapshots.get().toString(), "use either this or --bucket");
         }
-        return new OperatorOptions(listen, snapshots, bucket, usage);
+        return new OperatorOptions(listen, snapshots, bucket, usage, componentMetrics);
     }
 
     private static InetSocketAddress address(String text) {

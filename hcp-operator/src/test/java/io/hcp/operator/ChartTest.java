@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the chart has the library's CRDs and roles. {@code -Dhcp.goldens=write} generates them. */
@@ -24,7 +25,14 @@ class ChartTest {
 
     @Test
     void roles_ofTheChart_areDerivedFromThoseOfTheLibrary() throws IOException {
-        assertGenerated("chart/templates/roles.yaml", OperatorRoles.all());
+        String adoption = PortableYaml.write(OperatorRoles.adoption().tree()).replaceFirst("(?s).*\nrules:\n", "");
+        assertGenerated(
+                "chart/templates/roles.yaml",
+                OperatorRoles.all().stream()
+                        .map(role -> PortableYaml.write(role.tree())
+                                + (role.name().equals(OperatorRoles.TENANTS)
+                                        ? "{{- if .Values.kamajiAdoption }}\n" + adoption + "{{- end }}\n"
+                                        : "")));
     }
 
     @Test
@@ -43,10 +51,13 @@ class ChartTest {
     }
 
     private static void assertGenerated(String name, List<InstalledObject> objects) throws IOException {
+        assertGenerated(name, objects.stream().map(object -> PortableYaml.write(object.tree())));
+    }
+
+    private static void assertGenerated(String name, Stream<String> documents) throws IOException {
         Path file = Path.of(name);
-        String yaml = objects.stream()
-                .map(object -> PortableYaml.write(object.tree()))
-                .collect(Collectors.joining("---\n", "# Generated from the library by ChartTest. Do not edit.\n", ""));
+        String yaml = documents.collect(
+                Collectors.joining("---\n", "# Generated from the library by ChartTest. Do not edit.\n", ""));
         if (System.getProperty("hcp.goldens", "").equals("write")) {
             Files.writeString(file, yaml);
         }

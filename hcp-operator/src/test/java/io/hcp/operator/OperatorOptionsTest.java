@@ -17,7 +17,8 @@ class OperatorOptionsTest {
     @Test
     void parse_nothing_hasTheDefaults() {
         assertThat(OperatorOptions.parse(List.of()))
-                .isEqualTo(new OperatorOptions(new InetSocketAddress(8080), Optional.empty(), Optional.empty(), false));
+                .isEqualTo(new OperatorOptions(
+                        new InetSocketAddress(8080), Optional.empty(), Optional.empty(), false, false));
     }
 
     @Test

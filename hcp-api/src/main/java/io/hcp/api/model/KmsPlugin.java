@@ -1,7 +1,9 @@
 package io.hcp.api.model;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /**
@@ -24,7 +26,10 @@ public abstract class KmsPlugin implements WithKmsPlugin {
     /** The full image reference. The image's entrypoint runs as a non-root user. */
     public abstract String image();
 
-    /** The entrypoint's arguments. Do not put secrets here; use {@link #secretName()}. */
+    /** The command to run. Default: the image's entrypoint. */
+    public abstract List<String> command();
+
+    /** The command's arguments. Do not put secrets here; use {@link #secretName()}. */
     public abstract List<String> args();
 
     /** The absolute path of the Unix socket on which the plugin listens, for example {@code /dev/shm/kms.sock}. */
@@ -42,8 +47,30 @@ public abstract class KmsPlugin implements WithKmsPlugin {
         return ResourceProfile.builder().build();
     }
 
+    /** The mounts of {@link ControlPlaneProfile#additionalVolumes()}, for configuration files and credentials. */
+    public abstract List<Mount> volumeMounts();
+
+    /** The probe after whose failure the kubelet restarts the plugin. Default: none. */
+    public abstract Optional<ContainerProbe> livenessProbe();
+
     /** Builds a {@link KmsPlugin}. Not thread-safe. */
     public static final class Builder extends ImmutableKmsPlugin.Builder {
         Builder() {}
+
+        /** Builds an element and appends it to {@link KmsPlugin#volumeMounts()}. */
+        @CanIgnoreReturnValue
+        public Builder addVolumeMount(Consumer<Mount.Builder> description) {
+            Mount.Builder builder = Mount.builder();
+            description.accept(builder);
+            return addVolumeMount(builder.build());
+        }
+
+        /** Sets {@link KmsPlugin#livenessProbe()} to a value built from scratch, replacing any earlier value. */
+        @CanIgnoreReturnValue
+        public Builder livenessProbe(Consumer<ContainerProbe.Builder> description) {
+            ContainerProbe.Builder builder = ContainerProbe.builder();
+            description.accept(builder);
+            return livenessProbe(builder.build());
+        }
     }
 }

@@ -298,8 +298,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      * tenant. When a process exits, the others take over its tenants within 16 seconds.
      *
      * <p>This method also executes each {@code TenantOperation} resource that needs no snapshot storage: rotations,
-     * upgrades and point-in-time restores. A resource that needs snapshot storage waits for a process that has such
-     * storage, and says so in its status.
+     * upgrades, adoptions and point-in-time restores. The others wait for a process with storage, and say so.
      *
      * <p>On the local backend, a process takes all tenants that no other process holds, and keeps them until it exits
      * or closes this instance. Another process that reconciles the same data directory then takes them over within
@@ -355,6 +354,11 @@ public final class HostedControlPlanes implements AutoCloseable {
     /** Returns the API for the datastores that tenants share. */
     public SharedDataStores sharedDataStores() {
         return new SharedDataStores(engine.backend().dataStores());
+    }
+
+    /** Returns the API for monitoring systems. */
+    public Monitoring monitoring() {
+        return new Monitoring(engine, maintenance);
     }
 
     /** Returns the API for adopting running tenants from Kamaji. */
@@ -421,8 +425,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      * Measures the resource usage of all tenants, and the available capacity, over a time window that starts now.
      * Blocks for the window, plus the time for a reading at its start and end.
      *
-     * <p>On the Kubernetes backend, CPU and memory need role {@code hcp-usage}. Values that cannot be read are reported
-     * as missing, with a reason.
+     * <p>In pods, CPU and memory need metrics-server or role {@code hcp-usage}. The result says which values are missing.
      *
      * @param window see {@link ControlPlane#usage}
      * @return the usage, with the noisiest tenant first
@@ -439,10 +442,8 @@ public final class HostedControlPlanes implements AutoCloseable {
     }
 
     /**
-     * Returns the earliest certificate expiry of each tenant, by tenant name. Tenants with damaged certificates, or
-     * none yet, are omitted. On the Kubernetes backend this takes one request for any number of tenants, because it
-     * reads {@code status.certificateExpiry} of the custom resources. {@link ControlPlane#certificates} lists all
-     * certificates of one tenant.
+     * Returns the earliest certificate expiry of each tenant, by tenant name. Omits tenants with damaged certificates,
+     * or none yet. On the Kubernetes backend this takes one request for any number of tenants.
      *
      * @throws HcpException as {@link #list} does
      */

@@ -2,6 +2,7 @@ package io.hcp.core;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.monitoring.ReconcileCounts;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.maintain.MaintainedBackend;
 import io.hcp.core.internal.maintain.Maintainer;
@@ -54,6 +55,10 @@ final class Maintenance {
                     "call maintain() without snapshot storage, and use SnapshotDirectory.schedule(...) for snapshots of all tenants");
         }
         start(requestHandler);
+    }
+
+    ReconcileCounts counts() {
+        return Optional.ofNullable(maintainer.get()).map(Maintainer::counts).orElse(ReconcileCounts.NONE);
     }
 
     void close() {

@@ -10,6 +10,7 @@ import io.hcp.api.model.Upgrade;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.spec.value.MaintenanceTimes;
+import io.hcp.core.internal.spec.value.Waves;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,8 +27,6 @@ import org.slf4j.LoggerFactory;
 
 /** Upgrades tenants in waves of growing size, for one call of {@link Upgrades#inWaves}. Not thread-safe. */
 final class UpgradeWaves {
-    private static final int LARGEST_WAVE = 16;
-
     /**
      * The longest wait for the upgrade of one tenant. It is only a safety limit, because each step of the upgrade has
      * its own, shorter timeout.
@@ -69,11 +68,9 @@ final class UpgradeWaves {
             }
         }
         interrupted.forEach(name -> await(name, Optional.empty()));
-        int size = 1;
+        int upgradedBefore = upgraded.size();
         while (!waiting.isEmpty() && failed.isEmpty()) {
-            if (wave(size)) {
-                size = Math.min(2 * size, LARGEST_WAVE);
-            } else {
+            if (!wave(Waves.size(upgraded.size() - upgradedBefore))) {
                 awaitWindow();
             }
         }

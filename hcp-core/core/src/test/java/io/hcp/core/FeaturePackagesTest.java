@@ -33,7 +33,8 @@ class FeaturePackagesTest {
 
     /** The types that a feature offers to other features. All its other types are internal. */
     private static final Map<String, String> EXPORTS = Map.ofEntries(
-            Map.entry("adoption", "OpenAdoption"),
+            Map.entry("adoption", "AdoptionStage OpenAdoption"),
+            Map.entry("client", "ClusterDirectory"),
             Map.entry(
                     "certificates",
                     "CaSteps CertificateStatus CertificateSteps NamedCertificates SecretExposure ServedCertificates WithdrawnTrust"),

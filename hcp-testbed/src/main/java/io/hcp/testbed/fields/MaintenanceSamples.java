@@ -2,12 +2,14 @@ package io.hcp.testbed.fields;
 
 import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.MaintenanceWindow;
+import io.hcp.api.model.Port;
 import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.RotatedKey;
 import io.hcp.api.model.RotationPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -22,6 +24,16 @@ final class MaintenanceSamples {
         return Stream.of(
                         Stream.of(
                                 plugin("image", p -> {}),
+                                plugin("command", p -> p.command(List.of("/plugin"))),
+                                new FieldSample(
+                                        "spec.controlPlane.kmsPlugin.volumeMounts",
+                                        tenant -> withPlugin(
+                                                        tenant,
+                                                        p -> p.addVolumeMount(m ->
+                                                                m.name("kms").mountPath("/etc/kms")))
+                                                .withControlPlane(c -> c.addAdditionalVolume(
+                                                        v -> v.name("kms").emptyDir(e -> {})))),
+                                plugin("livenessProbe", p -> p.livenessProbe(probe -> probe.tcpPort(new Port(8787)))),
                                 plugin("args", p -> p.addArg("--key=tenants")),
                                 plugin("socket", p -> {}),
                                 plugin("secretName", p -> p.secretName("vault")),

@@ -152,6 +152,24 @@ class RecoverCommandIT {
         assertThat(namespaces()).isEqualTo(before);
     }
 
+    private String hcp(String arguments) throws IOException {
+        List<String> command = new ArrayList<>(command(KEY));
+        command.subList(command.indexOf("io.hcp.operator.Main"), command.size()).clear();
+        command.addAll(List.of("-Duser.home=" + directory, "io.hcp.cli.Hcp", "--namespace=east"));
+        command.addAll(List.of(arguments.split(" ", -1)));
+        command.addAll(List.of("--bucket=s3://" + SITE, "--bucket-endpoint=" + store.url()));
+        return CommandLine.run(LIMIT, environment, command).orThrow();
+    }
+
+    @Test
+    void hcp_bucketOfTheOperator_listsVerifiesAndPlansItsSnapshots() throws IOException {
+        String identity = " --identity=" + directory.resolve("key.txt");
+
+        assertThat(hcp("snapshot list acme").lines()).containsExactly(olderSnapshot, newerSnapshot);
+        assertThat(hcp("snapshot verify " + olderSnapshot + identity)).contains("The snapshot is intact");
+        assertThat(hcp("recover --dry-run" + identity)).contains("PLANNED  acme  " + newerSnapshot, "DELETED  gone");
+    }
+
     @Test
     void dryRun_before_choosesTheEarlierSnapshot() throws IOException {
         assertThat(recover(KEY, "--dry-run", "--before=" + betweenSnapshots, "east")

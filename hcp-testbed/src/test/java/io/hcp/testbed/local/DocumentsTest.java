@@ -119,7 +119,7 @@ class DocumentsTest {
                     source.append("static void example")
                             .append(number)
                             .append("() throws Exception {\n")
-                            .append(code.replaceAll("(?m)^TenantMetrics.*$", ""))
+                            .append(code.replaceAll("(?m)^(Tenant|Status)Metrics.*$", ""))
                             .append("}\n");
                 }
                 number++;

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operator's process and manifests against a real API server, which has no nodes. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -52,7 +54,7 @@ class OperatorIT {
         String rendered = terminal.withHelm()
                 .run(
                         TEMPLATE
-                                + " --set snapshots.enabled=false,replicas=2,bucket.url=s3://backups/tenants,bucket.region=eu-west-1,bucket.secretName=keys,bucket.caSecretName=ca,bucket.lockDays=30");
+                                + " --set snapshots.enabled=false,replicas=2,bucket.url=s3://backups/tenants,bucket.region=eu-west-1,bucket.secretName=keys,bucket.caSecretName=ca,bucket.lockDays=30,bucket.virtualHostedStyle=true,spool.sizeLimit=8Gi");
 
         assertThat(rendered)
                 .contains(
@@ -60,6 +62,10 @@ class OperatorIT {
                         "--bucket-lock-days=30",
                         "--bucket-ca=/bucket-ca/ca.crt",
                         "AWS_REGION",
+                        "--bucket-virtual-hosted",
+                        "ephemeral-storage: 1Gi",
+                        "sizeLimit: \"8Gi\"",
+                        "safe-to-evict-local-volumes",
                         "secretRef: {name: \"keys\"}")
                 .doesNotContain("PersistentVolumeClaim", "--snapshots");
     }
@@ -90,6 +96,11 @@ class OperatorIT {
                     spec: {kubernetes: {version: 1.36.3}, networkProfile: {exposure: ClusterIP}}' | kubectl -n later apply -f -
                     kubectl -n later wait deployment/acme --for=create --timeout=3m
                     """);
+            await().atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(operator.metrics())
+                            .contains(
+                                    "hcp_tenant_ready{tenant=\"acme\",tenant_namespace=\"later\"} 0",
+                                    "hcp_reconciles_total{tenant_namespace=\"later\"}"));
             operator.awaitLog("reconciling the tenants of namespace early");
             operator.awaitLog("reconciling the tenants of namespace withdrawn");
 
@@ -105,6 +116,25 @@ class OperatorIT {
                             .doesNotContain("\"early\"", "\"later\"")
                             .contains("maintained{tenant_namespace=\"withdrawn\"} 0"));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            tenantSelector: "", upgrade: {version: 1.36.3}                 | created
+            tenant: a, adopt: {action: Start, spec: {kubernetes: {}}}      | created
+            tenant: a, adopt: {action: Confirm, start: b}                  | created
+            tenant: a, adopt: {action: Confirm}                            | set start for actions
+            upgrade: {version: 1.36.3}                                     | either tenant or tenantSelector
+            tenant: a, tenantSelector: "", upgrade: {version: 1.36.3}      | either tenant or tenantSelector
+            tenantSelector: "", rotate: {}                                 | either tenant or tenantSelector
+            tenant: a, adopt: {action: Start}                              | set spec for action Start
+            """)
+    void crd_operationForSeveralTenantsOrAnAdoption_isValidated(String spec, String expected) {
+        assertThat(terminal.attempt(
+                                "echo 'kind: TenantOperation\napiVersion: hcp.io/v1alpha1\nmetadata: {name: one}\nspec: {%s}' | kubectl create --dry-run=server -f -"
+                                        .formatted(spec))
+                        .output())
+                .contains(expected);
     }
 
     @Test

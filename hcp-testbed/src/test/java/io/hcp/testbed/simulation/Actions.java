@@ -64,6 +64,7 @@ record Actions(UnderWorld world, Calls calls, Commands commands, NodeFaults node
             case ENCRYPT -> commands.encrypt(choice);
             case NODE_FAULT -> nodes.inject(choice, process, model);
             case UPDATE -> updates.update(process, choice);
+            case KUBECTL_FLEET -> model.hasKamaji() ? commands.requestAdoption(choice) : commands.requestWaves(choice);
             case BUCKET -> calls.snapshot(process);
         };
     }

@@ -12,12 +12,14 @@ import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -125,6 +127,34 @@ final class Commands {
                                 "upgrade",
                                 Map.of("version", version, "snapshotRecipient", SnapshotFiles.KEY.recipient())))
                 + " " + version;
+    }
+
+    /** Selects only the tenant, because the invariants expect that its neighbour never changes. */
+    String requestWaves(Random choice) {
+        String version = platform.upgrade(choice).version().toString();
+        model.tenant().ifPresent(tenant -> administrator.update(tenant.with("first", "metadata", "labels", "wave")));
+        String name = "request-" + ++requests;
+        administrator.create(
+                Kind.OPERATION, name, Map.of("tenantSelector", "wave=first", "upgrade", Map.of("version", version)));
+        return name + " " + version;
+    }
+
+    String requestAdoption(Random choice) {
+        String action = History.oneOf(List.of("Start", "Confirm", "HandBack"), choice);
+        Map<String, Object> adopt = new TreeMap<>(Map.of("action", action));
+        if (action.equals("Start")) {
+            adopt.put(
+                    "spec",
+                    Objects.requireNonNull(
+                            TenantSchema.TENANT.write(platform.ofKamaji()).get("spec")));
+        } else {
+            adopt.put(
+                    "start",
+                    model.tenant()
+                            .flatMap(tenant -> tenant.annotation("hcp.io/adoption-request"))
+                            .orElse("request-" + requests));
+        }
+        return request(Kind.OPERATION, Map.of("adopt", adopt)) + " " + action;
     }
 
     private static boolean isStartupSecret(ClusterObject object) {

@@ -33,7 +33,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
     /** Long enough for a rotation to finish. */
     private static final int AFTER_ROTATION = 180_000;
 
-    private static final Set<Action> ADDED_AT_THE_END = Set.of(Action.OLDER_OBJECT, Action.NODE_FAULT, Action.UPDATE);
+    private static final Set<Action> ADDED_AT_THE_END =
+            Set.of(Action.OLDER_OBJECT, Action.NODE_FAULT, Action.UPDATE, Action.KUBECTL_FLEET);
 
     enum Store {
         ONE_MEMBER,
@@ -105,7 +106,9 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         /** See {@link NodeFaults}. Only a history with this action has nodes. */
         NODE_FAULT,
         /** See {@link LabelUpdates}. */
-        UPDATE
+        UPDATE,
+        /** A TenantOperation for an adoption, or for an upgrade in waves. */
+        KUBECTL_FLEET
     }
 
     /**
@@ -147,7 +150,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                                 steps.stream(),
                                 olderObjects(seed, actions),
                                 nodeFaults(seed, actions),
-                                updates(seed, actions))
+                                updates(seed, actions),
+                                fleetRequests(seed, actions))
                         .flatMap(part -> part)
                         .toList());
     }
@@ -178,6 +182,14 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                 new Random(new SplittableRandom(seed).split().split().split().nextLong());
         return IntStream.range(0, seed % 4 == 3 ? 6 : 0)
                 .mapToObj(i -> step(i % 3 == 1 ? oneOf(actions, random) : Action.UPDATE, random));
+    }
+
+    /** Returns further steps for a seventh of the seeds, like {@link #olderObjects}. */
+    private static Stream<Step> fleetRequests(long seed, List<Action> actions) {
+        Random random = new Random(
+                new SplittableRandom(seed).split().split().split().split().nextLong());
+        return IntStream.range(0, seed % 7 == 1 ? 4 : 0)
+                .mapToObj(i -> step(i % 2 == 0 ? Action.KUBECTL_FLEET : oneOf(actions, random), random));
     }
 
     private static Step step(Action action, Random random) {

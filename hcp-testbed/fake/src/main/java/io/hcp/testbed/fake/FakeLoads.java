@@ -23,6 +23,7 @@ public final class FakeLoads {
     private static final double NANOS = 1e9;
 
     private final Map<String, Use> uses = new ConcurrentHashMap<>();
+    private volatile boolean metricsServer;
     private final Map<String, String> deprecated = new ConcurrentHashMap<>();
     private final Map<String, Boolean> staleTokens = new ConcurrentHashMap<>();
 
@@ -87,5 +88,14 @@ public final class FakeLoads {
         Optional.ofNullable(staleTokens.get(tenant))
                 .ifPresent(used -> reader.line("serviceaccount_stale_tokens_total " + (used ? seconds : 1)));
         return reader.read();
+    }
+
+    /** Makes the under cluster serve the resource metrics API. */
+    public void installMetricsServer() {
+        metricsServer = true;
+    }
+
+    boolean hasMetricsServer() {
+        return metricsServer;
     }
 }

@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.Presence;
 import io.hcp.core.internal.cluster.gateway.TenantUnavailable;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.gateway.UnderCluster.Following;
 import io.hcp.core.internal.cluster.gateway.Watcher;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Lease;
@@ -466,7 +467,7 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public Nodes nodes() {
-        return node -> ask("summary Node", () -> read(() -> new FakeUnderNodes(world).summary(node)));
+        return new FakeUnderNodes(this, world);
     }
 
     @Override

@@ -84,7 +84,7 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     /**
      * The port of etcd's health and metrics endpoints. It needs no client certificate, because the kubelet has none.
      */
-    private static final int ETCD_HEALTH = 2381;
+    public static final int ETCD_HEALTH = 2381;
 
     private static final IpAddress ANY_IPV4 = IpAddress.parse("0.0.0.0");
     private static final IpAddress ANY_IPV6 = IpAddress.parse("::");

@@ -3,13 +3,19 @@ package io.hcp.core.internal.engine;
 import io.hcp.api.Installation;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Component;
+import io.hcp.api.monitoring.FleetMonitor;
+import io.hcp.api.monitoring.FleetState;
+import io.hcp.api.monitoring.TenantState;
 import io.hcp.api.spi.ControlPlaneBackend;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.Preemption;
 import io.hcp.core.internal.maintain.MaintainedBackend;
+import io.hcp.core.internal.spec.LabelSelector;
 import io.hcp.core.internal.spec.rules.Rule;
 import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.usage.FleetSample;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -100,6 +106,29 @@ public interface EngineBackend extends ControlPlaneBackend {
      * @throws HcpException if the tenants cannot be listed
      */
     FleetSample sample(Executor executor);
+
+    /** Starts following the state of all tenants. By default, each call of the monitor reads them. */
+    default FleetMonitor monitor() {
+        return new FleetMonitor() {
+            @Override
+            public FleetState state() {
+                return new FleetState(
+                        directory().summaries(LabelSelector.parse("")).stream()
+                                .map(TenantState::of)
+                                .toList(),
+                        List.of());
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    /** Opens the metrics of a component in a tenant's pod, in the text format of Prometheus. */
+    default InputStream scrape(String pod, Component component) {
+        throw new HcpException(
+                ErrorKind.UNSUPPORTED, "this backend has no pods to scrape", "use the Kubernetes backend");
+    }
 
     /** Returns the shared datastores of this backend. */
     DataStoreBackend dataStores();

@@ -31,9 +31,13 @@ final class FailureLog {
         this.log = log;
     }
 
+    static boolean isExpected(HcpException problem) {
+        return EXPECTED.contains(problem.kind());
+    }
+
     void failed(String tenant, HcpException problem) {
         String message = String.valueOf(problem.getMessage());
-        boolean isNew = !EXPECTED.contains(problem.kind())
+        boolean isNew = !isExpected(problem)
                 && known.computeIfAbsent(tenant, name -> ConcurrentHashMap.newKeySet())
                         .add(NUMBER.matcher(message).replaceAll("#"));
         if (isNew) {

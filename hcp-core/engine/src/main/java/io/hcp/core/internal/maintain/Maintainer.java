@@ -2,6 +2,7 @@ package io.hcp.core.internal.maintain;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.monitoring.ReconcileCounts;
 import io.hcp.core.internal.gateway.Preemption;
 import io.hcp.core.internal.maintain.MaintainedBackend.Membership;
 import io.hcp.core.internal.maintain.MaintainedBackend.RequestSubscription;
@@ -16,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +61,8 @@ public final class Maintainer implements AutoCloseable {
     private final Map<String, Long> passes = new ConcurrentHashMap<>();
 
     private final FailureLog failures = new FailureLog(LOG);
+    private final AtomicLong ended = new AtomicLong();
+    private final AtomicLong errors = new AtomicLong();
     private final RunningWork runningWork;
     private final ResyncSchedule resyncs;
 
@@ -109,6 +113,10 @@ public final class Maintainer implements AutoCloseable {
             requests = place.answer(requestHandler, workers);
             hasStorage = requestHandler.hasStorage();
         }
+    }
+
+    public ReconcileCounts counts() {
+        return new ReconcileCounts(queue.depth(time.nanoTime()), queue.running(), ended.get(), errors.get());
     }
 
     private final class ChangeFollower implements TenantListener {
@@ -280,6 +288,7 @@ public final class Maintainer implements AutoCloseable {
         try {
             attempt(tenant, room);
         } finally {
+            ended.incrementAndGet();
             room.leave();
         }
     }
@@ -310,10 +319,12 @@ public final class Maintainer implements AutoCloseable {
         } catch (HcpException e) {
             if (passes.containsKey(tenant)) { // Do not log the failure if the tenant was deleted meanwhile.
                 failures.failed(tenant, e);
+                errors.addAndGet(FailureLog.isExpected(e) ? 0 : 1);
             }
             again(tenant, e.kind() == ErrorKind.LOCKED ? held(tenant) : failed(tenant));
         } catch (RuntimeException | Error e) {
             LOG.warn("tenant {} could not be reconciled", tenant, e);
+            errors.incrementAndGet();
             again(tenant, failed(tenant));
         }
     }

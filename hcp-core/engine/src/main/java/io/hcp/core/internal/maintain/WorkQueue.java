@@ -141,6 +141,15 @@ final class WorkQueue {
         return failures.containsKey(tenant) || waits.containsKey(tenant);
     }
 
+    /** Returns the number of tenants that are due at {@code now}, and that no worker has taken. */
+    synchronized int depth(long now) {
+        return waiting.headSet(new Entry(now + 1, "")).size();
+    }
+
+    synchronized int running() {
+        return taken.size();
+    }
+
     /** Returns the earliest due time of the waiting tenants, or empty if none is waiting. */
     synchronized OptionalLong next() {
         return waiting.isEmpty()

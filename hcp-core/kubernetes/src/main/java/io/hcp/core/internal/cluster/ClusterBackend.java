@@ -1,6 +1,10 @@
 package io.hcp.core.internal.cluster;
 
 import io.hcp.api.Installation;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Component;
+import io.hcp.api.monitoring.FleetMonitor;
 import io.hcp.core.internal.cluster.client.ClusterDirectory;
 import io.hcp.core.internal.cluster.client.NamespaceClient;
 import io.hcp.core.internal.cluster.controller.ClusterMaintenance;
@@ -9,10 +13,13 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.install.Installer;
+import io.hcp.core.internal.cluster.monitoring.ClusterMonitor;
 import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.rollout.FailedChanges;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.usage.ClusterUsage;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.engine.DataStoreBackend;
 import io.hcp.core.internal.engine.EngineBackend;
 import io.hcp.core.internal.engine.EngineTenant;
@@ -22,12 +29,15 @@ import io.hcp.core.internal.gateway.Preemption;
 import io.hcp.core.internal.maintain.MaintainedBackend;
 import io.hcp.core.internal.sharing.SharedStores;
 import io.hcp.core.internal.sharing.StoreUsers;
+import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.ClusterRules;
+import io.hcp.core.internal.spec.rules.Names;
 import io.hcp.core.internal.spec.rules.Rule;
 import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.usage.FleetSample;
 import io.hcp.pki.RenewalPolicy;
+import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -188,6 +198,28 @@ public final class ClusterBackend implements EngineBackend {
                         executor,
                         tenant -> features(tenant).base.certificates.authorities())
                 .all(tenants());
+    }
+
+    @Override
+    public FleetMonitor monitor() {
+        return ClusterMonitor.start(cluster, time);
+    }
+
+    @Override
+    public InputStream scrape(String pod, Component component) {
+        String tenant = Optional.of(pod)
+                .filter(Names::isSubdomain)
+                .flatMap(name -> cluster.objects().get(Kind.POD, name))
+                .map(PodView::new)
+                .filter(found -> (found.isReplica() || found.isMember()) && found.runs(component))
+                .map(PodView::tenant)
+                .filter(SpecValidator::isName)
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.NOT_FOUND,
+                        "no tenant has a pod \"%s\" with %s".formatted(pod, component),
+                        "use a pod with label " + ObjectMetadata.TENANT_LABEL + ", and one of its containers"));
+        return cluster.pods()
+                .scrape(pod, component, features(tenant).base.certificates.authorities());
     }
 
     @Override

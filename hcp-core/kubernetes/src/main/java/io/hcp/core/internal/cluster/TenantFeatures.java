@@ -349,6 +349,11 @@ final class TenantFeatures implements ManagedTenant {
     }
 
     @Override
+    public ClusterAdoption adoption() {
+        return adoption;
+    }
+
+    @Override
     public TenantCredentials credentials() {
         return credentials;
     }

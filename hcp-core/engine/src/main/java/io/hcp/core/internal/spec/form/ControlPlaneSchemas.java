@@ -15,6 +15,7 @@ import io.hcp.core.internal.spec.codec.Schema;
 import io.hcp.core.internal.spec.form.pod.ContainerSchemas;
 import io.hcp.core.internal.spec.form.pod.PodRefusals;
 import io.hcp.core.internal.spec.form.pod.PodSchemas;
+import io.hcp.core.internal.spec.form.pod.ProbeSchemas;
 import io.hcp.core.internal.spec.form.pod.VolumeSchemas;
 import java.util.List;
 
@@ -76,8 +77,14 @@ final class ControlPlaneSchemas {
                             KmsPlugin::image,
                             (b, image) -> b.image(image)),
                     Field.collection(
+                            "command",
+                            "Command to run. Defaults to the image's entrypoint.",
+                            CollectionCodecs.list(Codecs.TEXT),
+                            KmsPlugin::command,
+                            (b, words) -> b.command(words)),
+                    Field.collection(
                             "args",
-                            "Arguments to the entrypoint. Must not contain secrets.",
+                            "Arguments to the command. Must not contain secrets.",
                             CollectionCodecs.list(Codecs.TEXT),
                             KmsPlugin::args,
                             (b, args) -> b.args(args)),
@@ -98,7 +105,19 @@ final class ControlPlaneSchemas {
                             "Compute resources of the plugin. Defaults to small requests.",
                             PodSchemas.RESOURCES,
                             KmsPlugin::resources,
-                            (b, amounts) -> b.resources(amounts))));
+                            (b, amounts) -> b.resources(amounts)),
+                    Field.collection(
+                            "volumeMounts",
+                            "Mounts of additionalVolumes in the plugin's container.",
+                            CollectionCodecs.list(VolumeSchemas.MOUNT).asOneField(),
+                            KmsPlugin::volumeMounts,
+                            (b, mounts) -> b.volumeMounts(mounts)),
+                    Field.optional(
+                            "livenessProbe",
+                            "Probe that checks whether the plugin is alive. The plugin is restarted if it fails.",
+                            ProbeSchemas.PROBE.asOneField(),
+                            KmsPlugin::livenessProbe,
+                            (b, probe) -> b.livenessProbe(probe))));
 
     static final ObjectCodec<ControlPlaneProfile, ControlPlaneProfile.Builder> CONTROL_PLANE = new ObjectCodec<>(
             ControlPlaneProfile::builder,

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
  */
 public final class Fingerprints {
     private static final Pattern PLACEMENT = Pattern.compile("affinity|topologySpreadConstraints");
-    private static final Pattern ADDITIONS =
-            Pattern.compile("additional(?:Containers|InitContainers|Volumes)|\\w+\\.volumeMounts");
+    private static final Pattern ADDITIONS = Pattern.compile(
+            "additional(?:Containers|InitContainers|Volumes)|\\w+\\.volumeMounts|kmsPlugin\\.(?:command|livenessProbe)");
     private static final Pattern ALL = Pattern.compile("");
 
     private Fingerprints() {}

@@ -8,6 +8,7 @@ import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.EnvironmentSource;
 import io.hcp.api.model.EnvironmentVariable;
 import io.hcp.api.model.KeyReference;
+import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.ListeningPort;
 import io.hcp.api.model.PortProtocol;
 import io.hcp.core.internal.spec.codec.Problems;
@@ -83,6 +84,14 @@ public final class ContainerRules {
                 PATH + "additionalInitContainers",
                 profile.additionalInitContainers(),
                 (path, container) -> container(path, container, container.sidecar()));
+        profile.kmsPlugin().ifPresent(this::plugin);
+    }
+
+    private void plugin(KmsPlugin plugin) {
+        List<String> taken = Stream.concat(TAKEN.stream(), VolumeRules.socketDirectory(profile))
+                .toList();
+        VolumeRules.mounts(PATH + "kmsPlugin", plugin.volumeMounts(), profile, taken, problems);
+        plugin.livenessProbe().ifPresent(probe -> probe(PATH + "kmsPlugin.livenessProbe", probe, true));
     }
 
     private void container(String path, AdditionalContainer container, boolean keepsRunning) {

@@ -132,13 +132,17 @@ public final class VolumeRules {
 
     private static void programs(TenantControlPlane tenant, Problems problems) {
         ControlPlaneProfile profile = tenant.controlPlane();
-        Stream<String> socket =
-                profile.kmsPlugin().map(KmsPlugin::socket).filter(path -> path.lastIndexOf('/') > 0).stream()
-                        .map(path -> path.substring(0, path.lastIndexOf('/')));
-        List<String> ofApiServer = Stream.concat(TAKEN.stream(), socket).toList();
+        List<String> ofApiServer =
+                Stream.concat(TAKEN.stream(), socketDirectory(profile)).toList();
         mounts(PATH + "apiServer", profile.apiServer().volumeMounts(), profile, ofApiServer, problems);
         mounts(PATH + "controllerManager", profile.controllerManager().volumeMounts(), profile, TAKEN, problems);
         mounts(PATH + "scheduler", profile.scheduler().volumeMounts(), profile, TAKEN, problems);
+    }
+
+    /** Returns the directory of the KMS plugin's socket, if there is one. */
+    static Stream<String> socketDirectory(ControlPlaneProfile profile) {
+        return profile.kmsPlugin().map(KmsPlugin::socket).filter(path -> path.lastIndexOf('/') > 0).stream()
+                .map(path -> path.substring(0, path.lastIndexOf('/')));
     }
 
     /**

@@ -54,7 +54,18 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
 
     /** Returns Kamaji's TenantControlPlane, if it exists. */
     public Optional<ClusterObject> resource() {
-        return objects.get(KamajiTenant.KIND, name);
+        try {
+            return objects.get(KamajiTenant.KIND, name);
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.BLOCKED) {
+                throw e;
+            }
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "this process has no permission to read Kamaji's TenantControlPlane \"" + name + "\"",
+                    "set kamajiAdoption=true in the operator's chart, or grant the permissions that docs/operations/kamaji.md lists",
+                    e);
+        }
     }
 
     /**

@@ -66,7 +66,7 @@ public record ClusterDirectory(UnderCluster cluster) implements TenantDirectory 
         return following::close;
     }
 
-    static TenantSummary summary(ClusterObject object) {
+    public static TenantSummary summary(ClusterObject object) {
         StatusView status = new StatusView(object);
         boolean reconciled = object.observedGeneration() >= object.generation()
                 && object.conditionMessage(Condition.RECONCILED, "True").isPresent()

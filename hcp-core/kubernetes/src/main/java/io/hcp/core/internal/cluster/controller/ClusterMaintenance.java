@@ -139,6 +139,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
                 time,
                 tenant -> tenants.apply(tenant).rotation(),
                 tenant -> tenants.apply(tenant).upgrade(),
+                tenant -> tenants.apply(tenant).adoption(),
                 tenant -> memberships.forEach(membership -> membership.reconcile(tenant)));
         return new Requests(cluster, time, requestHandler, changes, new ProvidedSecrets(cluster, time), workers).begin()
                 ::close;
@@ -304,7 +305,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
                     unsettled.add(object.name());
                 }
                 listener.seen(object.name(), fresh.urgent() || fresh.memberUnready());
-            } else if (fresh.requestsRecovery(before)) {
+            } else if (fresh.requestsRecovery(before) || fresh.continuesAdoption(before)) {
                 // An annotation does not change the generation, so the tenant would count as settled.
                 unsettled.add(object.name());
                 listener.seen(object.name(), true);

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.controller;
 
 import io.hcp.core.internal.cluster.credentials.TenantCredentials;
+import io.hcp.core.internal.gateway.TenantAdoption;
 import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 
@@ -11,6 +12,8 @@ public interface ManagedTenant {
     TenantRotation rotation();
 
     TenantUpgrade upgrade();
+
+    TenantAdoption adoption();
 
     TenantCredentials credentials();
 }

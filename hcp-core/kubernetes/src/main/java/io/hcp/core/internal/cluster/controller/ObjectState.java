@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.controller;
 
 import io.hcp.api.Condition;
+import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.failover.TenantPlacement;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -19,6 +20,7 @@ record ObjectState(
         Optional<Instant> paused,
         Optional<String> recoverFrom,
         Optional<Boolean> upgrading,
+        Optional<AdoptionStage> adoption,
         TenantPlacement placement) {
     static ObjectState of(ClusterObject object) {
         long generation = object.generation();
@@ -36,6 +38,7 @@ record ObjectState(
                 MaintenancePause.of(object),
                 object.annotation(TenantResource.RECOVER_FROM),
                 upgrading,
+                AdoptionStage.of(object),
                 TenantPlacement.of(object));
     }
 
@@ -48,5 +51,11 @@ record ObjectState(
 
     boolean requestsRecovery(ObjectState before) {
         return recoverFrom.isPresent() && !recoverFrom.equals(before.recoverFrom);
+    }
+
+    /** Returns whether the adoption has entered a stage that has work to do. */
+    boolean continuesAdoption(ObjectState before) {
+        return !adoption.equals(before.adoption)
+                && adoption.filter(stage -> stage != AdoptionStage.ADOPTED).isPresent();
     }
 }

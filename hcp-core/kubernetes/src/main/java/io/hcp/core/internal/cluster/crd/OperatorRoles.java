@@ -42,6 +42,15 @@ public final class OperatorRoles {
                 Roles.edit(NAME + "-edit"));
     }
 
+    /** Returns a role whose rules the chart adds to {@link #TENANTS} if the operator may adopt tenants from Kamaji. */
+    public static InstalledObject adoption() {
+        return Roles.role(
+                TENANTS,
+                Roles.rule("kamaji.clastix.io", List.of("tenantcontrolplanes"), List.of("get", "update", "delete")),
+                Roles.rule(TenantCrd.GROUP, List.of(TenantCrd.PLURAL), List.of("delete")), // for a hand-back
+                Roles.rule("", List.of("services"), List.of("update")));
+    }
+
     private static Rule[] cluster() {
         List<String> crds =
                 InstalledObjects.crds().stream().map(InstalledObject::name).toList();

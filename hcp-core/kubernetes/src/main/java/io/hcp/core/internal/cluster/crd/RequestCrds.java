@@ -20,6 +20,7 @@ final class RequestCrds {
 
     private static final Schema TEXT = Schema.of("string");
     private static final int LONGEST_RECIPIENT = 4_000;
+    private static final int LONGEST_SELECTOR = 4_000;
 
     /** The maximum length of a request's name. The request's Lease has this name plus a suffix, which must fit too. */
     private static final int LONGEST_NAME = 200;
@@ -74,6 +75,11 @@ final class RequestCrds {
         Map<String, Schema> spec = new LinkedHashMap<>();
         spec.put("tenant", tenant());
         spec.put(
+                "tenantSelector",
+                TEXT.with("maxLength", LONGEST_SELECTOR)
+                        .withDescription(
+                                "Label selector, as for kubectl -l, of the tenants to upgrade in waves, instead of tenant. An empty string selects all tenants of the namespace."));
+        spec.put(
                 "restore",
                 Schema.fields(restore, List.of())
                         .withDescription(
@@ -84,17 +90,47 @@ final class RequestCrds {
                                 "set either both snapshot and identity, or only moment"));
         spec.put("rotate", rotate());
         spec.put("upgrade", upgrade());
+        spec.put("adopt", adopt());
         Map<String, Schema> status = status();
         status.put("startedAt", moment("Time at which the operation started."));
         status.put("endedAt", moment("Time at which the operation ended."));
         return asked(
                 "TenantOperation",
-                "A one-time operation on a tenant: a restore, a key rotation or an upgrade. Deleting this object cancels a restore.",
-                once(Schema.fields(spec, List.of("tenant"))
+                "A one-time operation: a restore, a key rotation, an upgrade of one or several tenants, or an adoption from Kamaji. Deleting this object cancels a restore, and stops the waves of an upgrade.",
+                once(Schema.fields(spec, List.of())
                         .rule(
-                                "[has(self.restore), has(self.rotate), has(self.upgrade)].exists_one(set, set)",
-                                "set exactly one of restore, rotate and upgrade")),
+                                "[has(self.restore), has(self.rotate), has(self.upgrade), has(self.adopt)].exists_one(set, set)",
+                                "set exactly one of restore, rotate, upgrade and adopt")
+                        .rule(
+                                "has(self.tenantSelector) ? has(self.upgrade) && !has(self.tenant) : has(self.tenant)",
+                                "set tenant, or for an upgrade either tenant or tenantSelector")),
                 status);
+    }
+
+    private static Schema adopt() {
+        Map<String, Schema> fields = new LinkedHashMap<>();
+        fields.put(
+                "action",
+                Schema.oneOf(List.of("Start", "Confirm", "HandBack"))
+                        .withDescription(
+                                "Start replaces Kamaji's pods. Confirm deletes Kamaji's resource, and cannot be undone. HandBack returns the tenant to Kamaji."));
+        fields.put(
+                "spec",
+                Schema.of("object")
+                        .with("x-kubernetes-preserve-unknown-fields", true)
+                        .withDescription(
+                                "For Start: the spec of the TenantControlPlane to create, as hcp kamaji convert prints it."));
+        fields.put(
+                "start",
+                Schema.subdomain()
+                        .withDescription(
+                                "For Confirm and HandBack: the name of the TenantOperation that started the adoption."));
+        return Schema.fields(fields, List.of("action"))
+                .withDescription("Adoption of the running Kamaji tenant that has the same name and namespace.")
+                .rule("has(self.spec) == (self.action == 'Start')", "set spec for action Start, and only for it")
+                .rule(
+                        "has(self.start) == (self.action != 'Start')",
+                        "set start for actions Confirm and HandBack, and only for them");
     }
 
     private static Schema rotate() {

@@ -11,11 +11,12 @@ import java.util.stream.Stream;
  *
  * <p>No bindings are created, since only the user knows which identity the library runs as. {@code hcp-tenants} covers
  * a namespace with tenants, and can be bound per namespace or cluster-wide. {@code hcp} covers cluster-scoped
- * resources. {@code hcp-usage} is needed only to measure resource usage, and {@code hcp-databases} only to create
+ * resources. {@code hcp-usage} is needed only to read the kubelets' statistics, and {@code hcp-databases} only to create
  * PostgreSQL clusters.
  */
 final class Roles {
     private static final String RBAC = "rbac.authorization.k8s.io";
+    private static final String METRICS = "metrics.k8s.io";
     private static final String AGGREGATE = RBAC + "/aggregate-to-";
     private static final String TENANTS = TenantCrd.PLURAL;
     private static final String STORES = DataStoreCrd.PLURAL;
@@ -67,14 +68,16 @@ final class Roles {
     /** Returns the cluster-wide permissions. The library lists nodes to find an address for NodePort Services, and reads a PersistentVolume to learn whether it is bound to a lost node. */
     static Rule[] cluster() {
         return new Rule[] {
-            rule("", List.of("nodes"), List.of("list")), rule("", List.of("persistentvolumes"), List.of("get"))
+            rule("", List.of("nodes"), List.of("list")),
+            rule(METRICS, List.of("nodes"), List.of("list")),
+            rule("", List.of("persistentvolumes"), List.of("get"))
         };
     }
 
     /**
      * Returns the permission to read kubelet statistics, {@code nodes/proxy}. This permission also allows running
      * commands in every pod of the cluster. So it has a separate role, which users bind only if they accept that risk
-     * in order to measure CPU and memory.
+     * in order to measure CPU and memory without metrics-server.
      */
     static Rule[] usage() {
         return new Rule[] {rule("", List.of("nodes/proxy"), List.of("get"))};
@@ -100,6 +103,9 @@ final class Roles {
             // creates TenantSnapshots itself, and deletes the oldest scheduled ones.
             rule(TenantCrd.GROUP, RequestCrds.PLURALS, List.of("get", "list", "watch", "update")),
             rule(TenantCrd.GROUP, List.of("tenantsnapshots"), List.of("create", "delete")),
+            // An upgrade in waves creates a TenantOperation for each tenant.
+            rule(TenantCrd.GROUP, List.of("tenantoperations"), List.of("create")),
+            rule(METRICS, List.of("pods"), List.of("list")),
             rule(TenantCrd.GROUP, List.of(RequestCrds.SCHEDULES), List.of("list", "watch")),
             rule(TenantCrd.GROUP, CredentialCrds.PLURALS, List.of("get", "list", "watch", "update", "delete")),
             // ConfigMaps hold the manifests that the library applies in tenant clusters.

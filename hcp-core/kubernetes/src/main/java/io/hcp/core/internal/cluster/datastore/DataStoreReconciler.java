@@ -55,6 +55,9 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
     private static final Condition PROVISIONING =
             new Condition(Condition.READY, Status.FALSE, "Provisioning", "the PostgreSQL cluster is being created");
 
+    private static final Condition CHECKING = new Condition(
+            Condition.READY, Status.UNKNOWN, "Checking", "the datastore is being checked for the first time");
+
     private static final Logger LOG = LoggerFactory.getLogger(DataStoreReconciler.class);
 
     private final UnderCluster cluster;
@@ -156,6 +159,11 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
                 .isPresent();
     }
 
+    private static boolean isNew(ClusterObject store) {
+        return !store.isDeleting()
+                && new StatusView(store).condition(Condition.READY).isEmpty();
+    }
+
     private static boolean isOutdated(ClusterObject store) {
         return store.number(STATUS, GENERATION) != generation(store);
     }
@@ -208,10 +216,9 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
             writeStatus(store, List.of(), lease -> SharedStores.unusable(e));
             return;
         }
-        if (spec.cloudNativePg().isPresent()
-                && !store.isDeleting()
-                && new StatusView(store).condition(Condition.READY).isEmpty()) {
-            writeStatus(store, List.of(), lease -> PROVISIONING);
+        // The first check takes long if the server does not answer, or has yet to be created.
+        if (isNew(store)) {
+            writeStatus(store, List.of(), lease -> spec.cloudNativePg().isPresent() ? PROVISIONING : CHECKING);
         }
         if (store.isDeleting()) {
             hold(store, lease -> {
@@ -265,6 +272,10 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
                 throw e;
             }
             LOG.debug("{} is being changed by another process", store);
+            if (isNew(store)) {
+                // The process that creates a DataStore holds its Lease, and writes no status.
+                tried.remove(store.name());
+            }
         }
     }
 

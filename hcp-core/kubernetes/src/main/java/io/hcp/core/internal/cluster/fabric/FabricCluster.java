@@ -19,6 +19,7 @@ import io.hcp.core.internal.cluster.gateway.Nodes;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.Presence;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.gateway.UnderCluster.Following;
 import io.hcp.core.internal.cluster.gateway.Watcher;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.datastore.Connectors;
@@ -126,7 +127,7 @@ public final class FabricCluster implements UnderCluster {
 
     @Override
     public Nodes nodes() {
-        return new FabricNodes(rest);
+        return new FabricNodes(rest, namespace);
     }
 
     @Override

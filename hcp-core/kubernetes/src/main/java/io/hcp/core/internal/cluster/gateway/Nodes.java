@@ -5,7 +5,7 @@ import io.hcp.core.internal.usage.Reading;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads resource usage from the kubelets of an under cluster. */
+/** Reads resource usage from the kubelets of an under cluster, or from its resource metrics API. */
 public interface Nodes {
     /**
      * Identifies a container.
@@ -32,4 +32,17 @@ public interface Nodes {
      * seconds, and returns the same values and timestamps in between.
      */
     Reading<Summary> summary(String node);
+
+    /** Returns what the resource metrics API, {@code metrics.k8s.io}, has; empty maps if it is not available. */
+    default ResourceMetrics resourceMetrics() {
+        return new ResourceMetrics(Map.of(), Map.of());
+    }
+
+    /**
+     * The usage according to the resource metrics API.
+     *
+     * @param nodes by node name
+     * @param pods by the name of a tenant's pod, and then by container name
+     */
+    record ResourceMetrics(Map<String, Load> nodes, Map<String, Map<String, Load>> pods) {}
 }

@@ -1,12 +1,15 @@
 package io.hcp.core.internal.cluster.gateway;
 
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Component;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.usage.ApiMetrics;
 import io.hcp.core.internal.usage.Reading;
 import io.hcp.konnectivity.TunnelState;
 import io.hcp.pki.TenantPki;
+import java.io.InputStream;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +46,15 @@ public interface Pods extends AutoCloseable {
      * as {@link #ask}.
      */
     Reading<ApiMetrics> metrics(String pod, TenantPki authorities);
+
+    /**
+     * Opens the metrics of a component as text. The caller closes the result.
+     *
+     * @throws HcpException with kind {@code IO} if the component does not answer
+     */
+    default InputStream scrape(String pod, Component component, TenantPki authorities) {
+        throw new HcpException(ErrorKind.UNSUPPORTED, "these pods have no metrics", "use a real under cluster");
+    }
 
     /**
      * Closes the connection to a pod. The next request opens a new one, and so sees the current serving certificate.

@@ -17,6 +17,7 @@ import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.upgrade.UpgradePath;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.gateway.TenantAdoption;
 import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.gateway.TenantRotation.Effect;
 import io.hcp.core.internal.gateway.TenantRotation.Requester;
@@ -36,11 +37,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Handles TenantOperations that request a rotation or an upgrade. This class only stores the request and reports its
+ * Handles TenantOperations that request a rotation, an upgrade or an adoption. This class only stores the request and reports its
  * progress. The process that reconciles the tenant does the work.
  *
  * @param rotations looks up the rotation API by tenant name
  * @param upgrades looks up the upgrade API by tenant name
+ * @param adoptions looks up the adoption API by tenant name
  * @param reconcile requests a reconcile of the tenant with this name
  */
 public record ChangeRequests(
@@ -48,6 +50,7 @@ public record ChangeRequests(
         Time time,
         Function<String, TenantRotation> rotations,
         Function<String, TenantUpgrade> upgrades,
+        Function<String, TenantAdoption> adoptions,
         Consumer<String> reconcile) {
     private static final String ROTATE = "rotate";
     private static final String UPGRADE = "upgrade";
@@ -55,15 +58,25 @@ public record ChangeRequests(
     private static final String RECIPIENT = "snapshotRecipient";
 
     static boolean isOne(Request request) {
-        return request.object().object("spec").containsKey(ROTATE)
-                || request.object().object("spec").containsKey(UPGRADE);
+        return Stream.of(ROTATE, UPGRADE, RequestedAdoption.FIELD)
+                .anyMatch(request.object().object("spec")::containsKey);
     }
 
     /**
-     * Starts the requested rotation or upgrade, or checks its progress. Returns what the operation is waiting for, or
+     * Starts the requested change, or checks its progress. Returns what the operation is waiting for, or
      * empty once it is done. Idempotent.
      */
     Optional<String> execute(Request request, Lease lease) {
+        if (UpgradeInWaves.isOne(request)) {
+            return new UpgradeInWaves(cluster, time, lease, request).advance();
+        }
+        OperationTarget target = new OperationTarget(cluster, lease);
+        if (RequestedAdoption.isOne(request)) {
+            Optional<String> waiting =
+                    new RequestedAdoption(cluster, adoptions.apply(request.tenant()), target, request).advance();
+            return waiting.map(stage -> stage + delay(request));
+        }
+        target.require(request);
         return request.object().object("spec").containsKey(ROTATE) ? rotate(request) : upgrade(request, lease);
     }
 
@@ -112,7 +125,7 @@ public record ChangeRequests(
                         .collect(Collectors.joining()));
     }
 
-    /** Returns what delays the tenant's reconcile, and with it the rotation; an empty string if nothing does. */
+    /** Returns what delays the tenant's reconcile, and with it the request; an empty string if nothing does. */
     private String delay(Request request) {
         return cluster.objects()
                 .get(Kind.TENANT, request.tenant())
@@ -125,6 +138,9 @@ public record ChangeRequests(
 
     /** Returns the status fields of a finished request. They name what it has not done. */
     Map<String, Object> result(Request request) {
+        if (UpgradeInWaves.isOne(request)) {
+            return Map.of();
+        }
         if (lacksSnapshot(request)) {
             return Map.of("message", "the tenant already ran this version, so no snapshot was taken");
         }

@@ -49,6 +49,16 @@ record OperationTarget(UnderCluster cluster, Lease lease) {
         return present;
     }
 
+    /** Returns false if the request has run on an earlier tenant of the same name. */
+    static boolean isOf(Request request, ClusterObject tenant) {
+        return request.object().annotation(UID).or(tenant::uid).equals(tenant.uid());
+    }
+
+    /** Returns whether {@link #require} has found the tenant in an earlier attempt. */
+    boolean isRecorded(Request request) {
+        return request.object().annotation(UID).isPresent();
+    }
+
     /** Throws if the tenant that {@link #require} found was deleted since, for example during a long download. */
     void requireUnchanged(Request request, Optional<String> found) {
         if (found.isPresent() && !found.equals(uid(request))) {

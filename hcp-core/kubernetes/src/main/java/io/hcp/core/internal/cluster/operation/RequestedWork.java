@@ -56,7 +56,6 @@ record RequestedWork(
         }
         try {
             if (ChangeRequests.isOne(request)) {
-                target().require(request);
                 Optional<String> waiting = changes.execute(request, lease);
                 return note(
                                 request,
@@ -117,10 +116,6 @@ record RequestedWork(
 
     private RequestedRestore restore() {
         return new RequestedRestore(cluster, time, requestHandler, secrets, lease);
-    }
-
-    private OperationTarget target() {
-        return new OperationTarget(cluster, lease);
     }
 
     private Optional<ClusterObject> tenant(Request request) {

@@ -118,7 +118,7 @@ final class Additions {
                 .build();
     }
 
-    private static Probe probe(ContainerProbe desired) {
+    static Probe probe(ContainerProbe desired) {
         ProbeBuilder probe = new ProbeBuilder();
         desired.httpGet()
                 .ifPresent(request -> probe.withNewHttpGet()

@@ -9,6 +9,7 @@ import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
 import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.ResourceProfile;
 import io.hcp.core.internal.spec.ClusterDefaults;
+import java.util.List;
 import java.util.Optional;
 
 /** Renders the KMS plugin's sidecar in the API server's pod. */
@@ -32,18 +33,24 @@ public record KmsContainer(KmsPlugin plugin) {
         ContainerBuilder container = new ContainerBuilder()
                 .withName(NAME)
                 .withImage(plugin.image())
-                .withArgs(plugin.args().stream()
-                        .map(argument -> argument.replace("$", "$$"))
-                        .toList())
+                .withCommand(escaped(plugin.command()))
+                .withArgs(escaped(plugin.args()))
                 .withRestartPolicy("Always")
                 .withResources(Containers.requirements(ClusterDefaults.sidecar(plugin.resources(), RESOURCES)))
                 .withSecurityContext(Containers.restricted().build())
                 .withTerminationMessagePolicy("FallbackToLogsOnError")
-                .withVolumeMounts(mount().stream().toList());
+                .withVolumeMounts(mount().stream().toList())
+                .addAllToVolumeMounts(Additions.mounts(plugin.volumeMounts()))
+                .withLivenessProbe(plugin.livenessProbe().map(Additions::probe).orElse(null));
         plugin.secretName()
                 .ifPresent(name ->
                         container.addNewEnvFrom().withNewSecretRef(name, false).endEnvFrom());
         return container.build();
+    }
+
+    /** Escapes {@code $}, so that the kubelet does not expand variables. */
+    private static List<String> escaped(List<String> words) {
+        return words.stream().map(word -> word.replace("$", "$$")).toList();
     }
 
     /**

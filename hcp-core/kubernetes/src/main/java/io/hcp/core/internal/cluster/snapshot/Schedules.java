@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -163,6 +164,19 @@ public final class Schedules {
         return schedules.values().stream()
                 .flatMap(schedule -> schedule.withOverdue(overdue(schedule, newest, now)).stream())
                 .toList();
+    }
+
+    /** Returns, for each tenant that a schedule covers, whether one of its snapshots is overdue. */
+    public Map<String, Boolean> overdueByTenant(Instant now) {
+        Map<String, Boolean> covered = new HashMap<>();
+        if (isSettled(now)) {
+            Map<List<String>, Instant> newest = newest(past(now).filter(this::isOfPresentTenant));
+            for (Schedule schedule : schedules.values()) {
+                tenants.keySet().stream().filter(schedule::isFor).forEach(name -> covered.putIfAbsent(name, false));
+                overdue(schedule, newest, now).forEach(late -> covered.put(late.tenant(), true));
+            }
+        }
+        return covered;
     }
 
     private List<Overdue> overdue(Schedule schedule, Map<List<String>, Instant> newest, Instant now) {

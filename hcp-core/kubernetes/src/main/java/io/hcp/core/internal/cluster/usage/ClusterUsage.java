@@ -4,7 +4,9 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Component;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.Nodes;
 import io.hcp.core.internal.cluster.gateway.Nodes.Container;
+import io.hcp.core.internal.cluster.gateway.Nodes.ResourceMetrics;
 import io.hcp.core.internal.cluster.gateway.Nodes.Summary;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
@@ -39,21 +41,29 @@ import java.util.stream.Stream;
 /** Samples the resource usage of tenants, with one request to each node and one to each API server. */
 public record ClusterUsage(
         UnderCluster cluster, Time time, Executor executor, Function<String, TenantPki> authorities) {
-    /** The kubelet summaries, by node name. */
-    private record Summaries(Map<String, Reading<Summary>> byNode) {
+    /** The kubelet summaries by node name, and what the resource metrics API has for the nodes without one. */
+    private record Summaries(Map<String, Reading<Summary>> byNode, ResourceMetrics fallback) {
         Optional<Summary> of(String node) {
             return Optional.ofNullable(byNode.get(node)).flatMap(Reading::value);
+        }
+
+        Optional<Load> load(String node) {
+            return of(node).flatMap(Summary::load)
+                    .or(() -> Optional.ofNullable(fallback.nodes().get(node)));
         }
 
         Optional<Load> load(PodView pod, String container) {
             return pod.node()
                     .flatMap(this::of)
-                    .map(summary -> summary.containers().get(new Container(pod.uid(), container)));
+                    .map(summary -> summary.containers().get(new Container(pod.uid(), container)))
+                    .or(() -> Optional.ofNullable(
+                            fallback.pods().getOrDefault(pod.name(), Map.of()).get(container)));
         }
 
         List<String> problems() {
             return byNode.entrySet().stream()
-                    .filter(node -> node.getValue().value().isEmpty())
+                    .filter(node -> node.getValue().value().isEmpty()
+                            && !fallback.nodes().containsKey(node.getKey()))
                     .map(node -> "CPU and memory on node " + node.getKey() + ": "
                             + node.getValue().problem())
                     .toList();
@@ -120,12 +130,14 @@ public record ClusterUsage(
 
     private Summaries summaries(Stream<String> nodes) {
         List<String> names = nodes.distinct().sorted().toList();
-        List<Reading<Summary>> read = ParallelMap.map(executor, names, cluster.nodes()::summary);
+        Nodes source = cluster.nodes();
+        List<Reading<Summary>> read = ParallelMap.map(executor, names, source::summary);
         Map<String, Reading<Summary>> byNode = new LinkedHashMap<>();
         for (int i = 0; i < names.size(); i++) {
             byNode.put(names.get(i), read.get(i));
         }
-        return new Summaries(byNode);
+        boolean isComplete = read.stream().allMatch(summary -> summary.value().isPresent());
+        return new Summaries(byNode, isComplete ? new ResourceMetrics(Map.of(), Map.of()) : source.resourceMetrics());
     }
 
     /** Reads the metrics of each API server, by pod name. Unready pods are not queried. */
@@ -222,7 +234,7 @@ public record ClusterUsage(
                 Amounts.cores(allocatable).orElse(0),
                 Amounts.bytes(allocatable).orElse(0),
                 Amounts.pods(allocatable),
-                summary.flatMap(Summary::load),
+                summaries.load(node.name()),
                 summary.map(known -> OptionalInt.of(known.pods())).orElse(OptionalInt.empty()));
     }
 }

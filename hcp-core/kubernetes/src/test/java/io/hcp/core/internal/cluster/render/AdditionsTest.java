@@ -8,6 +8,7 @@ import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import io.hcp.api.error.Problem;
@@ -17,6 +18,7 @@ import io.hcp.api.model.AffinityProfile;
 import io.hcp.api.model.AuthorizationWebhook;
 import io.hcp.api.model.ControlPlaneProfile;
 import io.hcp.api.model.NodeAddressType;
+import io.hcp.api.model.Port;
 import io.hcp.api.model.SpreadConstraint;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
@@ -128,6 +130,22 @@ class AdditionsTest {
                 .containsAll(VOLUMES.stream()
                         .map(volume -> asKubernetes(Volume.class, volume))
                         .toList());
+    }
+
+    @Test
+    void pod_kmsPlugin_hasItsCommandFilesAndProbe() {
+        PodSpec pod = pod(c -> c.addAdditionalVolume(read(AdditionalVolume.class, VOLUMES.get(1)))
+                .kmsPlugin(p -> p.image("kms:1")
+                        .socket("/dev/shm/kms.sock")
+                        .command(List.of("/plugin"))
+                        .addVolumeMount(m -> m.name("keys").mountPath("/etc/kms"))
+                        .livenessProbe(probe -> probe.tcpPort(new Port(8787)))));
+        Container plugin = pod.getInitContainers().get(pod.getInitContainers().size() - 1);
+
+        assertThat(plugin.getCommand()).containsExactly("/plugin");
+        assertThat(plugin.getVolumeMounts()).singleElement().returns("/etc/kms", VolumeMount::getMountPath);
+        assertThat(plugin.getLivenessProbe().getTcpSocket().getPort().getIntVal())
+                .isEqualTo(8787);
     }
 
     @Test

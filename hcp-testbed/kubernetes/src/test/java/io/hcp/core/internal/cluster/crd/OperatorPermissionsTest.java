@@ -77,6 +77,9 @@ class OperatorPermissionsTest extends RequestedPods {
         apply(acme.with("1.36.3", "spec", "kubernetes", "version")
                 .with(5_000, "spec", "dataStore", "etcd", "snapshotCount")
                 .with(false, "spec", "addons", "konnectivity", "enabled"));
+        apply(description("older"));
+        apply(ClusterObject.named(Kind.OPERATION, "tenants", "waves")
+                .with(Map.of("tenantSelector", "", "upgrade", Map.of("version", "1.36.3")), "spec"));
     }
 
     private void requestCredentialsAndSnapshots() {

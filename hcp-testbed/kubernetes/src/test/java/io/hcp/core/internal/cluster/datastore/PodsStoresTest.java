@@ -9,6 +9,8 @@ import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.cluster.Kstatus;
 import io.hcp.testbed.cluster.MaintainedPods;
 import io.hcp.testbed.cluster.SharingWorld;
@@ -48,6 +50,20 @@ class PodsStoresTest extends MaintainedPods {
         pass(Duration.ofMinutes(2));
         assertThat(phase("acme")).isEqualTo("Ready");
         assertThat(store().number("status", "tenants")).isOne();
+    }
+
+    @Test
+    void maintain_creatorStillHoldsTheLease_writesTheStatusSecondsAfterItsRelease() {
+        Instance operator = maintained();
+        Lease held = new Instance().cluster.acquire(StoreObjects.lease("shared"));
+        pass(Duration.ofSeconds(6));
+        assertThat(ready()).isEmpty();
+
+        held.close();
+        pass(Duration.ofSeconds(6));
+
+        assertThat(ready()).startsWith("Ready True ");
+        assertThat(operator.cluster.requests()).contains("replaceStatus DataStore");
     }
 
     @Test

@@ -102,13 +102,27 @@ class PodsUsageTest {
         TenantUsage usage = apply("acme").usage(WINDOW);
         assertThat(usage.missing())
                 .containsExactly(
-                        "CPU and memory on node n1: the Kubernetes client has no permission to read the node's metrics:"
-                                + " bind ClusterRole hcp-usage to its user",
-                        "CPU and memory on node n2: the Kubernetes client has no permission to read the node's metrics:"
-                                + " bind ClusterRole hcp-usage to its user");
+                        "CPU and memory on node n1: metrics-server has no values, and the Kubernetes client may not ask the kubelet: install metrics-server, or bind ClusterRole hcp-usage",
+                        "CPU and memory on node n2: metrics-server has no values, and the Kubernetes client may not ask the kubelet: install metrics-server, or bind ClusterRole hcp-usage");
         assertThat(usage.cpu(Component.KUBE_APISERVER)).isCloseTo(2 * FakeLoads.CORES, NEARLY);
         assertThat(usage.cpu(Component.ETCD)).isZero();
         assertThat(usage.api()).isPresent();
+    }
+
+    @Test
+    void fleet_kubeletsNotAllowedButMetricsServerRuns_hasAllComponentsAndNodes() {
+        world.keepSecret(node -> true);
+        world.loads().installMetricsServer();
+        world.loads().use("acme", 0.1, 50);
+        apply("acme");
+
+        FleetUsage fleet = hcp.fleet(WINDOW);
+
+        assertThat(fleet.missing()).isEmpty();
+        assertThat(fleet.tenants().get(0).usage().programs())
+                .hasSize(PROGRAMS)
+                .allSatisfy(program -> assertThat(program.cpu().orElseThrow()).isCloseTo(0.1, NEARLY));
+        assertThat(fleet.nodes()).hasSize(2).allMatch(node -> node.cpu().isPresent());
     }
 
     @Test

@@ -25,6 +25,7 @@ import io.hcp.pki.Authority;
 import io.hcp.pki.TenantPki;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -129,6 +130,11 @@ public final class FabricPods implements Pods {
             connections.forget(pod);
         }
         return read;
+    }
+
+    @Override
+    public InputStream scrape(String pod, Component component, TenantPki authorities) {
+        return new ComponentScrape(open(pod, ComponentScrape.port(component)), clock).read(component, authorities);
     }
 
     private static String serial(HttpResponse<String> response) {
