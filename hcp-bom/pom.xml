@@ -90,6 +90,11 @@
       </dependency>
       <dependency>
         <groupId>io.hcp</groupId>
+        <artifactId>hcp-cli</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hcp</groupId>
         <artifactId>hcp-operator</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -35,6 +35,12 @@
       <groupId>io.hcp</groupId>
       <artifactId>hcp-micrometer</artifactId>
     </dependency>
+    <!-- The image has the command line tool too. -->
+    <dependency>
+      <groupId>io.hcp</groupId>
+      <artifactId>hcp-cli</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>
@@ -69,7 +75,7 @@
               <extraDirectories>
                 <permissions>
                   <permission>
-                    <file>/usr/local/bin/hcp-operator</file>
+                    <file>/usr/local/bin/*</file>
                     <mode>755</mode>
                   </permission>
                 </permissions>

@@ -4,7 +4,6 @@ import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,13 +26,7 @@ final class ApplyCommand implements Runnable {
     public void run() {
         ManifestFile objects = ManifestFile.read(session.terminal(), file);
         for (DataStore store : objects.dataStores()) {
-            objects.tenants().stream()
-                    .filter(tenant -> tenant.dataStore().name().equals(Optional.of(store.name())))
-                    .findFirst()
-                    .map(session::hcp)
-                    .orElseGet(session::hcp)
-                    .sharedDataStores()
-                    .apply(store);
+            session.hcpIn(objects.namespaceOf(store)).sharedDataStores().apply(store);
             session.terminal().out().println("datastore/" + store.name() + " applied");
         }
         // Plan all tenants first, so that an invalid one stops the command before any tenant is changed.

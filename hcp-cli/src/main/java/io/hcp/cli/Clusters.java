@@ -1,8 +1,10 @@
 package io.hcp.cli;
 
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.progress.HcpListener;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.OperatorClient;
+import java.util.Optional;
 
 /** Opens the backends that the options select. Tests replace them with simulated ones. */
 interface Clusters extends AutoCloseable {
@@ -12,6 +14,9 @@ interface Clusters extends AutoCloseable {
     HostedControlPlanes library(String namespace, HcpListener listener);
 
     OperatorClient client(String namespace);
+
+    /** Returns the client of the under cluster; empty for the local backend. */
+    Optional<KubernetesClient> kubernetes();
 
     @Override
     void close();

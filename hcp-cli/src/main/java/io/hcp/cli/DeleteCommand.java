@@ -19,6 +19,7 @@ final class DeleteCommand implements Runnable {
 
     @Override
     public void run() {
+        session.requireTenant(name);
         Plan plan = session.hcp().planDelete(name);
         session.review(plan);
         if (plan.irreversible().isEmpty()) {

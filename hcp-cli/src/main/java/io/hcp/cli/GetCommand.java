@@ -58,7 +58,7 @@ final class GetCommand implements Runnable {
         }
     }
 
-    private static List<String> row(TenantSummary tenant) {
+    static List<String> row(TenantSummary tenant) {
         return List.of(
                 tenant.name(),
                 tenant.version().map(Object::toString).orElse("<none>"),

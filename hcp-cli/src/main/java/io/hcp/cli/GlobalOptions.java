@@ -36,8 +36,8 @@ final class GlobalOptions {
             names = "--timeout",
             paramLabel = "DURATION",
             scope = ScopeType.INHERIT,
-            description = "How long to wait for an operation. Default: 1h.")
-    Duration timeout = Duration.ofHours(1);
+            description = "How long to wait for an operation. Default: 1h; no limit for waves and recover.")
+    Optional<Duration> timeout = Optional.empty();
 
     @Option(
             names = {"-y", "--yes"},

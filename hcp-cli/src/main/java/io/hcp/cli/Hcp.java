@@ -2,13 +2,17 @@ package io.hcp.cli;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The command line tool. It uses only the public API of the library. */
@@ -21,10 +25,27 @@ import picocli.CommandLine.ScopeType;
         synopsisSubcommandLabel = "COMMAND",
         abbreviateSynopsis = true)
 public final class Hcp {
+    /** Shows the progress of waves, and warnings except those of fabric8 about the alpha version of hcp's API. */
+    private static final Map<String, String> LOGGING = Map.of(
+            "defaultLogLevel",
+            "warn",
+            "showThreadName",
+            "false",
+            "showLogName",
+            "false",
+            "log.io.hcp.core.Upgrades",
+            "info",
+            "log.io.fabric8.kubernetes.client.dsl",
+            "error");
+
+    @Option(names = "--version", versionHelp = true, description = "Show the version of this tool.")
+    boolean version;
+
     private Hcp() {}
 
     /** Runs a command, and exits with 0 after a success, 1 after a failure, and 2 for wrong arguments. */
     public static void main(String[] arguments) {
+        LOGGING.forEach((key, value) -> System.getProperties().putIfAbsent("org.slf4j.simpleLogger." + key, value));
         GlobalOptions options = new GlobalOptions();
         Session session = new Session(Terminal.system(), options, () -> new RealClusters(options));
         // The hook also runs after Ctrl-C, so that the operator can resume the operation at once.
@@ -32,8 +53,14 @@ public final class Hcp {
         System.exit(commandLine(session, options).execute(arguments));
     }
 
+    /** Returns the version in the manifest of this tool's jar. */
+    static String version() {
+        return Objects.requireNonNullElse(Hcp.class.getPackage().getImplementationVersion(), "unreleased");
+    }
+
     static CommandLine commandLine(Session session, GlobalOptions options) {
         CommandLine hcp = new CommandLine(new Hcp()).addMixin("global", options);
+        hcp.getCommandSpec().version("hcp " + version());
         Stream.of(
                         new PlanCommand(session),
                         new ApplyCommand(session),
@@ -48,6 +75,8 @@ public final class Hcp {
                         new RecoverCommand(session),
                         new TopCommand(session),
                         new KamajiCommand(session),
+                        new DoctorCommand(session),
+                        new SupportBundleCommand(session),
                         new CompletionCommand(hcp))
                 .forEach(hcp::addSubcommand);
         Terminal terminal = session.terminal();
@@ -66,7 +95,10 @@ public final class Hcp {
                         throw failure;
                     }
                     terminal.error(String.valueOf(failure.getMessage()));
-                    return CommandLine.ExitCode.SOFTWARE;
+                    boolean isUsage = failure instanceof InvalidSpecException invalid
+                            && invalid.problems().stream()
+                                    .allMatch(problem -> problem.code().equals("OptionInvalid"));
+                    return isUsage ? CommandLine.ExitCode.USAGE : CommandLine.ExitCode.SOFTWARE;
                 });
     }
 }

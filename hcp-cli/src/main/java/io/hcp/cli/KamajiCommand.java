@@ -1,9 +1,8 @@
 package io.hcp.cli;
 
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.plan.Plan;
-import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.Manifests;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,7 +30,7 @@ final class KamajiCommand {
     }
 
     @Command(description = "Take over running tenants. They can be handed back until they are confirmed.")
-    void adopt(
+    int adopt(
             @Option(
                             names = {"-f", "--filename"},
                             paramLabel = "FILE",
@@ -39,17 +38,18 @@ final class KamajiCommand {
                             description = "Converted manifests, whose datastores are applied; - for standard input.")
                     String file,
             @Option(names = "--dry-run", description = "Only show the plans.") boolean dryRun) {
-        for (TenantControlPlane spec :
-                ManifestFile.read(session.terminal(), file).tenants()) {
-            HostedControlPlanes hcp = session.hcp(spec);
-            Plan plan = hcp.adoptions().plan(spec);
-            if (dryRun) {
-                session.terminal().out().println(plan);
-            } else {
-                session.execute(hcp, plan);
-                session.report(spec.name(), "adopted");
-            }
+        List<TenantControlPlane> tenants =
+                ManifestFile.read(session.terminal(), file).tenants();
+        if (dryRun) {
+            return session.show(tenants.stream()
+                    .map(spec -> session.hcp(spec).adoptions().plan(spec))
+                    .toList());
         }
+        for (TenantControlPlane spec : tenants) {
+            session.execute(session.hcp(spec), session.hcp(spec).adoptions().plan(spec));
+            session.report(spec.name(), "adopted");
+        }
+        return 0;
     }
 
     @Command(name = "hand-back", description = "Return an adopted tenant to Kamaji, with its current data.")

@@ -1,6 +1,7 @@
 package io.hcp.cli;
 
 import io.hcp.api.client.TenantCredential;
+import io.hcp.api.client.TenantHandle;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.core.OperatorClient;
@@ -61,8 +62,9 @@ final class KubeconfigCommand implements Runnable {
                     Problem.of("OptionInvalid", "--role", clusterRole, "use either this, or --user and --group"));
         }
         try (OperatorClient client = session.openClient()) {
-            TenantCredential<String> kubeconfig =
-                    client.get(name).orElseThrow(() -> session.missing(name)).kubeconfig(clusterRole, validFor);
+            TenantHandle tenant = client.get(name).orElseThrow(() -> session.missing(name));
+            session.terminal().err().println("Waiting for the operator to issue the kubeconfig");
+            TenantCredential<String> kubeconfig = session.within(() -> tenant.kubeconfig(clusterRole, validFor));
             session.terminal()
                     .err()
                     .printf(

@@ -39,6 +39,9 @@ final class PlanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (subject.file.isEmpty()) {
+            session.requireTenant(subject.name);
+        }
         List<Plan> plans = subject.file
                 .map(file -> ManifestFile.read(session.terminal(), file).tenants().stream()
                         .map(spec -> session.hcp(spec).plan(spec))

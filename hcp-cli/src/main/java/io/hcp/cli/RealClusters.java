@@ -42,7 +42,15 @@ final class RealClusters implements Clusters {
             }
             System.setProperty(Config.KUBERNETES_KUBECONFIG_FILE, file.toString());
         });
-        Config config = Config.autoConfigure(options.context.orElse(null));
+        Config config;
+        try {
+            config = Config.autoConfigure(options.context.orElse(null));
+        } catch (RuntimeException e) { // Its message may quote a line with a credential.
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the kubeconfig cannot be loaded",
+                    "run kubectl version with the same kubeconfig to see why");
+        }
         // The client falls back to the current context, which may be another cluster.
         Optional<String> chosen =
                 Optional.ofNullable(config.getCurrentContext()).map(NamedContext::getName);
@@ -83,6 +91,11 @@ final class RealClusters implements Clusters {
                         "the local backend has no operator to issue revocable credentials",
                         "leave out --role")),
                 namespace);
+    }
+
+    @Override
+    public Optional<KubernetesClient> kubernetes() {
+        return client;
     }
 
     @Override

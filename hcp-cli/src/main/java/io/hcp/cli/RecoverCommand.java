@@ -24,8 +24,8 @@ final class RecoverCommand implements Callable<Integer> {
     @Parameters(paramLabel = "TENANT", description = "Names of the tenants. Default: all.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--identity", paramLabel = "FILE", required = true, description = "File with the age private key.")
-    private String identity = "";
+    @Mixin
+    private IdentityOption identity = new IdentityOption();
 
     @Mixin
     private StorageOptions storage = new StorageOptions();
@@ -48,7 +48,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String key = session.terminal().read("--identity", identity);
+        String key = identity.read(session.terminal());
         List<RecoveredTenant> tenants = new ArrayList<>();
         storage.with(
                 session,
@@ -74,7 +74,8 @@ final class RecoverCommand implements Callable<Integer> {
             recovery.newAddresses();
         }
         if (!dryRun) {
-            return recovery.progress(session.terminal().out()::println).run(session.hcp());
+            return session.within(
+                    () -> recovery.progress(session.terminal().out()::println).run(session.hcp()));
         }
         List<RecoveredTenant> planned = recovery.plan();
         planned.forEach(session.terminal().out()::println);

@@ -8,12 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(name = "rotate", description = "Replace the CAs and keys of a tenant in stages.")
-final class RotateCommand implements Runnable {
+final class RotateCommand implements Callable<Integer> {
     private final Session session;
 
     @Parameters(paramLabel = "TENANT", description = "Name of the tenant.")
@@ -39,7 +40,8 @@ final class RotateCommand implements Runnable {
     }
 
     @Override
-    public void run() {
+    public Integer call() {
+        session.requireTenant(name);
         HostedControlPlanes hcp = session.hcp();
         Plan plan = hcp.rotations()
                 .plan(
@@ -50,8 +52,7 @@ final class RotateCommand implements Runnable {
                                 .revoke(revoke)
                                 .build());
         if (dryRun) {
-            session.terminal().out().println(plan);
-            return;
+            return session.show(List.of(plan));
         }
         session.review(plan);
         if (plan.irreversible().isEmpty()) {
@@ -62,5 +63,6 @@ final class RotateCommand implements Runnable {
         hcp.apply(plan).awaitReady(session.timeout());
         session.report(
                 name, "rotation: " + hcp.rotations().status(name).orElseThrow().stage());
+        return 0;
     }
 }

@@ -1,8 +1,12 @@
 package io.hcp.cli;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.ConsoleProgress;
@@ -13,7 +17,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /** The connections of one run, and the steps that all commands share: showing a plan, asking, and waiting. */
@@ -35,7 +41,40 @@ final class Session implements AutoCloseable {
     }
 
     Duration timeout() {
-        return options.timeout;
+        return options.timeout.orElse(Duration.ofHours(1));
+    }
+
+    /** Runs a call of the library that has no parameter for a timeout. Interrupts it after {@code --timeout}, if that was given. */
+    <T> T within(Supplier<T> call) {
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        options.timeout.ifPresent(limit -> {
+            Thread caller = Thread.currentThread();
+            var unused = end.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
+                caller.interrupt();
+                return null;
+            });
+        });
+        try {
+            return call.get();
+        } catch (HcpException e) {
+            if (!end.isCompletedExceptionally()) {
+                throw e;
+            }
+            throw new HcpException(
+                    ErrorKind.TIMEOUT,
+                    "the command did not finish within " + timeout().toSeconds() + " s",
+                    "repeat it with a longer --timeout; hcp doctor checks the operator",
+                    e);
+        } finally {
+            end.complete(null);
+            boolean unused = Thread.interrupted(); // Closing the session must not be interrupted.
+        }
+    }
+
+    /** Prints plans, and returns the exit code: 1 if one of them is blocked. */
+    int show(List<Plan> plans) {
+        plans.forEach(terminal.out()::println);
+        return plans.stream().allMatch(plan -> plan.obstacles().isEmpty()) ? 0 : 1;
     }
 
     private synchronized Clusters clusters() {
@@ -58,6 +97,18 @@ final class Session implements AutoCloseable {
         return hcp(options.namespace.or(manifest::namespace).orElseGet(this::namespace));
     }
 
+    /** Returns the library for a datastore's manifest. Throws if that names another namespace than the option. */
+    HostedControlPlanes hcpIn(Optional<String> ofManifest) {
+        if (options.namespace.isPresent() && ofManifest.isPresent() && !options.namespace.equals(ofManifest)) {
+            throw new InvalidSpecException(Problem.of(
+                    "NamespaceMismatch",
+                    "metadata.namespace",
+                    ofManifest.get(),
+                    "leave out --namespace, or correct the manifest"));
+        }
+        return hcp(ofManifest.orElseGet(this::namespace));
+    }
+
     private HostedControlPlanes hcp(String namespace) {
         // The local backend has no namespaces, and a second instance could not take the leases of the first.
         return libraries.computeIfAbsent(
@@ -65,12 +116,28 @@ final class Session implements AutoCloseable {
                 any -> clusters().library(namespace, new ConsoleProgress(terminal.err())));
     }
 
+    Optional<KubernetesClient> kubernetes() {
+        return clusters().kubernetes();
+    }
+
     OperatorClient openClient() {
         return clusters().client(namespace());
     }
 
+    @CanIgnoreReturnValue
     ControlPlane tenant(String name) {
         return hcp().get(name).orElseThrow(() -> missing(name));
+    }
+
+    /** Throws with a remedy for the terminal. A tenant whose spec is damaged exists too. */
+    void requireTenant(String name) {
+        try {
+            tenant(name);
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.RECORD_DAMAGED) {
+                throw e;
+            }
+        }
     }
 
     HcpException missing(String name) {
@@ -80,13 +147,16 @@ final class Session implements AutoCloseable {
                 "list the tenants with hcp get");
     }
 
-    /** Shows a plan. Throws if it is blocked, or if it is irreversible and the user does not agree. */
+    /**
+     * Shows a plan. Throws if it is blocked, or if it is irreversible and the user does not agree. A creation needs no
+     * consent, because a deletion undoes it.
+     */
     void review(Plan plan) {
         terminal.err().println(plan);
         plan.obstacles().stream().findFirst().ifPresent(blocker -> {
             throw blocker.asException();
         });
-        if (!plan.irreversible().isEmpty()) {
+        if (!plan.irreversible().isEmpty() && !plan.createsTenant()) {
             confirm("This cannot be undone for tenant \"" + plan.wanted().name() + "\".");
         }
     }

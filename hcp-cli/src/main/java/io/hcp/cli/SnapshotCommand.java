@@ -1,6 +1,14 @@
 package io.hcp.cli;
 
 import io.hcp.api.TenantSnapshot;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
+import io.hcp.core.SnapshotKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,6 +20,21 @@ final class SnapshotCommand {
 
     SnapshotCommand(Session session) {
         this.session = session;
+    }
+
+    @Command(description = "Write a new private key for snapshots to a file, and print its public key.")
+    void keygen(
+            @Parameters(paramLabel = "FILE", description = "The file to create. Store it outside of the cluster.")
+                    Path file) {
+        SnapshotKey key = SnapshotKey.generate();
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, "# public key: " + key.recipient() + "\n" + key.identity() + "\n");
+        } catch (IOException e) {
+            throw new InvalidSpecException(Problem.of(
+                    "OptionInvalid", "FILE", file, "specify a new file in a directory that this user can write to"));
+        }
+        session.terminal().out().println(key.recipient());
     }
 
     @Command(description = "Take a snapshot, and print its name.")
@@ -32,23 +55,22 @@ final class SnapshotCommand {
     void list(
             @Parameters(paramLabel = "TENANT", description = "Name of the tenant.") String tenant,
             @Mixin StorageOptions storage) {
-        storage.withSnapshots(
-                session,
-                snapshots -> snapshots.list(tenant).forEach(session.terminal().out()::println));
+        storage.withSnapshots(session, snapshots -> {
+            List<String> names = snapshots.list(tenant);
+            names.forEach(session.terminal().out()::println);
+            if (names.isEmpty()) {
+                session.terminal().err().println("No snapshots of tenant \"" + tenant + "\" found in " + storage + ".");
+            }
+        });
     }
 
     @Command(description = "Read a whole snapshot and check it, without restoring it.")
     void verify(
             @Parameters(paramLabel = "SNAPSHOT", description = "Name of the snapshot, as list prints it.")
                     String snapshot,
-            @Option(
-                            names = "--identity",
-                            paramLabel = "FILE",
-                            required = true,
-                            description = "File with the age private key.")
-                    String identity,
+            @Mixin IdentityOption identity,
             @Mixin StorageOptions storage) {
-        String key = session.terminal().read("--identity", identity);
+        String key = identity.read(session.terminal());
         storage.withSnapshots(
                 session, snapshots -> session.terminal().out().println(describe(snapshots.verify(snapshot, key))));
     }
@@ -58,14 +80,9 @@ final class SnapshotCommand {
             @Parameters(paramLabel = "TENANT", description = "Name of the tenant.") String tenant,
             @Parameters(paramLabel = "SNAPSHOT", description = "Name of the snapshot, as list prints it.")
                     String snapshot,
-            @Option(
-                            names = "--identity",
-                            paramLabel = "FILE",
-                            required = true,
-                            description = "File with the age private key.")
-                    String identity,
+            @Mixin IdentityOption identity,
             @Mixin StorageOptions storage) {
-        String key = session.terminal().read("--identity", identity);
+        String key = identity.read(session.terminal());
         storage.withSnapshots(session, snapshots -> {
             if (session.hcp().get(tenant).isPresent()) {
                 session.confirm(

@@ -8,6 +8,7 @@ import io.hcp.core.Snapshots;
 import io.hcp.datastore.s3.S3Bucket;
 import io.hcp.datastore.s3.S3BucketBuilder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.UUID;
@@ -32,6 +33,11 @@ final class StorageOptions {
             description = "Endpoint of an object store other than AWS S3.")
     private Optional<String> endpoint = Optional.empty();
 
+    @Option(
+            names = "--bucket-virtual-hosted",
+            description = "Put the bucket's name into the host name of that endpoint.")
+    private boolean virtualHosted;
+
     @Option(names = "--bucket-ca", paramLabel = "FILE", description = "CA certificates of that endpoint.")
     private Optional<String> ca = Optional.empty();
 
@@ -53,12 +59,23 @@ final class StorageOptions {
         bucket.ifPresent(url -> {
             S3BucketBuilder builder = S3Bucket.builder(url);
             endpoint.ifPresent(builder::endpoint);
+            if (virtualHosted) {
+                builder.virtualHostedStyle();
+            }
             ca.map(file -> session.terminal().read("--bucket-ca", file)).ifPresent(builder::trust);
             try (S3Bucket top = builder.build()) {
                 S3Bucket folder = top.folder(session.namespace());
                 inBucket.accept(SnapshotBucket.in(folder, spool(folder)));
             }
         });
+    }
+
+    @Override
+    public String toString() {
+        return directory
+                .map(path -> path + (Files.isDirectory(path) ? "" : ", which does not exist"))
+                .or(() -> bucket)
+                .orElse("");
     }
 
     /** Returns the same directory for each run, so that an interrupted upload can be resumed. */

@@ -7,7 +7,6 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.Upgrade;
-import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +54,7 @@ final class UpgradeCommand implements Callable<Integer> {
                     "specify either names of tenants or a selector"));
         }
         Upgrade upgrade = Upgrade.to(version);
+        names.forEach(session::requireTenant);
         HostedControlPlanes hcp = session.hcp();
         List<String> tenants = selector.map(labels ->
                         hcp.summaries(labels).stream().map(TenantSummary::name).toList())
@@ -66,11 +66,9 @@ final class UpgradeCommand implements Callable<Integer> {
                     "check it with hcp get --selector");
         }
         if (dryRun) {
-            List<Plan> plans = tenants.stream()
+            return session.show(tenants.stream()
                     .map(name -> hcp.upgrades().plan(name, upgrade))
-                    .toList();
-            plans.forEach(session.terminal().out()::println);
-            return plans.stream().allMatch(plan -> plan.obstacles().isEmpty()) ? 0 : 1;
+                    .toList());
         }
         if (names.size() == 1) {
             session.execute(hcp, hcp.upgrades().plan(names.get(0), upgrade));
@@ -78,7 +76,7 @@ final class UpgradeCommand implements Callable<Integer> {
             return 0;
         }
         session.confirm("The upgrade of " + String.join(", ", tenants) + " to " + version + " cannot be undone.");
-        return report(hcp.upgrades().inWaves(tenants, upgrade));
+        return report(session.within(() -> hcp.upgrades().inWaves(tenants, upgrade)));
     }
 
     private int report(FleetUpgrade result) {

@@ -3,6 +3,7 @@ package io.hcp.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.progress.HcpListener;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.OperatorClient;
@@ -82,6 +83,11 @@ abstract class Commands {
         @Override
         public OperatorClient client(String namespace) {
             return OperatorClient.on(List.of(cluster.namespace(namespace).backend()));
+        }
+
+        @Override
+        public Optional<KubernetesClient> kubernetes() {
+            return Optional.empty();
         }
 
         @Override

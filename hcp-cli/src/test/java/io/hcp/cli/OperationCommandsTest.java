@@ -56,7 +56,7 @@ class OperationCommandsTest extends Commands {
 
     @Test
     void storage_missingOrUnsuitable_isRefused(@TempDir Path directory) {
-        hcp("snapshot list acme").failed(1, "exactly one of --directory and --bucket");
+        hcp("snapshot list acme").failed(2, "exactly one of --directory and --bucket");
         hcp("recover --identity - --directory " + directory, KEY.identity()).failed(1, "hcp snapshot restore");
     }
 

@@ -3,6 +3,7 @@ package io.hcp.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.core.Manifests;
+import io.hcp.testbed.CommandLine.Result;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,15 @@ class TenantCommandsTest extends Commands {
                 .containsExactly(
                         "NAME   VERSION   PHASE   READY   REPLICAS   ENDPOINT                 STEP",
                         "acme   1.35.4    Ready   True    2/2        https://192.0.2.1:6443");
+    }
+
+    @Test
+    void apply_encryptionAtRest_asksOnlyForAnExistingTenant() {
+        String encrypted = "1.35.4, encryptionAtRest: {resources: [secrets]}";
+        hcp("apply -f -", ACME + manifest("globex", "").replace("1.35.4", encrypted))
+                .succeeded();
+
+        hcp("apply -f -", ACME.replace("1.35.4", encrypted)).failed(1, "pass --yes");
     }
 
     @Test
@@ -110,14 +120,14 @@ class TenantCommandsTest extends Commands {
         assertThat(revocable.err())
                 .contains("delete tenantkubeconfig acme-kubeconfig-")
                 .doesNotContain("token:");
-        hcp("kubeconfig acme --role view --user jane").failed(1, "either");
+        hcp("kubeconfig acme --role view --user jane").failed(2, "either");
     }
 
     @Test
     void top_hasARowForEachTenant() {
         hcp("apply -f -", ACME).succeeded();
         assertThat(hcp("top").succeeded()).containsPattern("acme +\\d+m +\\d+Mi +[\\d.]+");
-        hcp("top --window 0s").failed(1, "--window");
+        hcp("top --window 0s").failed(2, "--window");
     }
 
     @ParameterizedTest
@@ -132,5 +142,34 @@ class TenantCommandsTest extends Commands {
         assertThat(hcp("--help").succeeded()).contains("join-command", "kamaji");
         assertThat(hcp("snapshot take --help").succeeded()).contains("--recipient", "--namespace");
         assertThat(hcp("completion").succeeded()).contains("complete -F");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"delete globe", "plan globe", "rotate globe", "upgrade globe --to 1.36.3", "support-bundle globe"
+            })
+    void command_unknownTenant_hasARemedyForTheTerminal(String command) {
+        hcp(command).failed(1, "list the tenants with hcp get");
+    }
+
+    @Test
+    void apply_dataStoreOfAnotherNamespace_goesThereOrIsRefused() {
+        String store = """
+                apiVersion: hcp.io/v1alpha1
+                kind: DataStore
+                metadata: {name: shared, namespace: other}
+                spec: {etcd: {endpoints: ["https://etcd.example.com:2379"], administrator: {secretName: root}, signer: {secretName: ca}}}
+                """;
+
+        hcp("apply -f -", store).failed(1, "namespace other");
+        hcp("-n tenants apply -f -", store).failed(1, "NamespaceMismatch");
+    }
+
+    @Test
+    void kubeconfig_noOperatorRuns_endsAtTheTimeout() {
+        hcp("apply -f -", ACME).succeeded();
+        cluster.stopOperator();
+
+        hcp("--timeout 0s kubeconfig acme --role view").failed(1, "operator");
     }
 }

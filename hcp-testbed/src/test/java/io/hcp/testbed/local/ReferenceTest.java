@@ -22,7 +22,14 @@ import org.junit.jupiter.api.Test;
 class ReferenceTest {
     private static final Path TOP = Path.of("..");
     private static final List<String> MODULES = List.of(
-            "hcp-api", "hcp-core", "hcp-datastore", "hcp-konnectivity", "hcp-micrometer", "hcp-operator", "hcp-pki");
+            "hcp-api",
+            "hcp-cli",
+            "hcp-core",
+            "hcp-datastore",
+            "hcp-konnectivity",
+            "hcp-micrometer",
+            "hcp-operator",
+            "hcp-pki");
 
     private static final Pattern COMMENT = Pattern.compile("(?ms)^ */\\*.*?\\*/|^ *//[^\n]*");
     private static final Pattern WORD_LITERAL = Pattern.compile("\"([A-Z][a-z][A-Za-z]*)\"");
@@ -72,7 +79,8 @@ class ReferenceTest {
     /** A main source file without its comments. */
     private record Source(Path path, String code) {
         boolean definesStatus() {
-            return BUILDS_CONDITION.matcher(code).find()
+            // The findings of hcp doctor are no conditions.
+            return (BUILDS_CONDITION.matcher(code).find() && !path.toString().contains("hcp-cli"))
                     || OTHER_STATUS_FILES.stream().anyMatch(path::endsWith);
         }
     }

@@ -3,6 +3,7 @@ package io.hcp.testbed.operator;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.CondaForge;
+import io.hcp.testbed.Jvm;
 import io.hcp.testbed.Prerequisite;
 import io.hcp.testbed.Programs;
 import java.io.IOException;
@@ -43,6 +44,26 @@ public final class Terminal {
                 .ifPresent(bin -> export("PATH", bin + ":" + environment.get("PATH")));
         Prerequisite.needs(
                 attempt("command -v helm").exitCode() == 0, "there is no helm. Remedy: install helm, or micromamba");
+        return this;
+    }
+
+    /** Adds {@code hcp}, which runs from the class path of the tests. */
+    public Terminal withCli() throws IOException {
+        export("TEST_CLASS_PATH", Jvm.classPath());
+        Files.writeString(file("bin/hcp"), """
+                #!/bin/sh
+                exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.home="$HOME" -cp "$TEST_CLASS_PATH" io.hcp.cli.Hcp "$@"
+                """.formatted(System.getProperty("java.home")));
+        run("chmod +x bin/hcp");
+        return this;
+    }
+
+    /** Builds the archive of {@code hcp}, and adds its launcher. */
+    public Terminal withCliArchive() {
+        String unused = CommandLine.run(
+                        LIMIT, Map.of(), List.of(TOP.resolve("examples/run").toString(), "cli", directory.toString()))
+                .orThrow();
+        run("ln -s ../hcp/bin/hcp bin/hcp");
         return this;
     }
 
