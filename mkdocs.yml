@@ -38,6 +38,7 @@ nav:
   - Getting started:
       - getting-started/java-on-a-cluster.md
       - getting-started/operator.md
+      - getting-started/cli.md
       - getting-started/local-processes.md
   - Concepts:
       - concepts/overview.md
@@ -78,6 +79,7 @@ nav:
       - upgrading.md
   - Troubleshooting:
       - troubleshooting/symptoms.md
+      - troubleshooting/alerts.md
       - troubleshooting/recovery.md
   - Reference:
       - reference/fields.md

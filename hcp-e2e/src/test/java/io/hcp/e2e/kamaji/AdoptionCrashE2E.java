@@ -46,7 +46,7 @@ class AdoptionCrashE2E {
     @Test
     void process_killedAtEachStep_nextProcessResumesOrHandsBack(@TempDir Path directory, TestReporter reporter)
             throws Exception {
-        try (RecordedTenant tenant = new RecordedTenant(UNDER.cluster(), directory)) {
+        try (RecordedTenant tenant = RecordedTenant.withDataStore(UNDER.cluster(), directory)) {
             HostedControlPlanes hcp = tenant.hcp();
             TenantControlPlane acme = RecordedTenant.description();
             String file = Files.writeString(directory.resolve("acme.yaml"), Manifests.toYaml(acme))

@@ -37,7 +37,7 @@ class AdoptionE2E {
     @Test
     void recordedTenant_adoptedAndHandedBackUnderLoad_keepsServing(@TempDir Path directory, TestReporter reporter)
             throws Exception {
-        try (RecordedTenant tenant = new RecordedTenant(UNDER.cluster(), directory);
+        try (RecordedTenant tenant = RecordedTenant.withDataStore(UNDER.cluster(), directory);
                 TenantUsers users = new TenantUsers(tenant, UNDER.cluster())) {
             Adoptions adoptions = tenant.hcp().adoptions();
             TenantControlPlane acme = RecordedTenant.description();

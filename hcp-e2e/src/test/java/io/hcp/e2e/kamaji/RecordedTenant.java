@@ -75,21 +75,33 @@ final class RecordedTenant implements AutoCloseable {
     private final RecordedEtcd etcd;
     private final HostedControlPlanes hcp;
     private final List<ClusterObject> recorded = new ArrayList<>();
+    private final List<ClusterObject> credentials = read("datastore-secrets.yaml");
 
+    /** Creates the tenant, and prepares its adoption in Java: hcp's CRDs, and the converted DataStore. */
+    static RecordedTenant withDataStore(UnderCluster cluster, Path directory) throws IOException {
+        RecordedTenant tenant = new RecordedTenant(cluster, directory);
+        tenant.hcp.install();
+        tenant.describeDataStore(tenant.credentials.get(0), tenant.credentials.get(1));
+        return tenant;
+    }
+
+    /** Creates only what Kamaji has. */
     RecordedTenant(UnderCluster cluster, Path directory) throws IOException {
         under = new Kubectl(cluster.kubeconfig());
         run("create", "namespace", NAMESPACE);
         run("create", "--filename=" + KamajiFiles.tenant().resolve("definitions.yaml"));
         String unused = under.apply(NO_PULLS).orThrow();
-        List<ClusterObject> credentials = read("datastore-secrets.yaml");
         etcd = new RecordedEtcd(
                 Credential.parse(entry(credentials.get(0), "ca.crt"), entry(credentials.get(0), "ca.key")), directory);
         hcp = HostedControlPlanes.on(
                 KubernetesBackend.using(cluster.client()).inNamespace(NAMESPACE).etcd(new GrpcEtcdConnector()),
                 new StepLog());
-        hcp.install();
         createObjects();
-        describeDataStore(credentials.get(0), credentials.get(1));
+        run("create", "namespace", "kamaji-system");
+        for (ClusterObject object : Stream.concat(credentials.stream(), read("datastore.yaml").stream())
+                .toList()) {
+            create(object.with(null, METADATA, "finalizers"));
+        }
         awaitKamajisPods();
     }
 

@@ -162,6 +162,7 @@ class OperatorGuideE2E {
         AuditedRequests requests = AuditedRequests.of(cluster.auditLog(), OperatorRoles.NAME);
         Set<String> used = new TreeSet<>(requests.kinds().keySet());
         used.remove("get null"); // API discovery, which needs no permission
+        used.remove("create selfsubjectaccessreviews"); // every authenticated user may ask for their own permissions
         if (used.contains("get pods/portforward")) {
             used.add("create pods/portforward"); // the API server checks both verbs for a WebSocket, and logs one
         }
