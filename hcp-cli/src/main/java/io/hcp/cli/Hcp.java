@@ -33,8 +33,12 @@ public final class Hcp {
             "false",
             "showLogName",
             "false",
-            "log.io.hcp.core.Upgrades",
-            "info",
+            "log.io.hcp.core.Upgrades", "info",
+            // Vert.x warns of blocked threads while the JVM writes its archive for class data sharing.
+            "log.io.vertx", "error",
+            // Vert.x may stop its event loop before a closed connection has notified its listeners.
+            "log.io.netty.util.concurrent.DefaultPromise.rejectedExecution",
+            "off",
             "log.io.fabric8.kubernetes.client.dsl",
             "error");
 
