@@ -30,6 +30,7 @@ import io.hcp.core.internal.spec.form.DataStoreSchema;
 import io.hcp.core.internal.spec.form.Documents;
 import io.hcp.core.internal.spec.form.ModelCodecs;
 import io.hcp.core.internal.spec.form.PlanDocument;
+import java.net.ProxySelector;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -178,6 +179,7 @@ class JacksonTest {
                                 !type.isInterface() && !type.getSimpleName().equals("Builder"))
                         .filter(type -> !type.isAssignableTo(Throwable.class))
                         .filter(type -> !type.isEquivalentTo(Redaction.class)) // has no instances
+                        .filter(type -> !type.isAssignableTo(ProxySelector.class)) // no method returns one
                         .filter(type -> !type.getPackageName().endsWith(".spi"))
                         .<Class<?>>map(JavaClass::reflect)
                         .toList();

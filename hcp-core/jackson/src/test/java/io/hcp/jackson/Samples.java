@@ -51,6 +51,7 @@ final class Samples {
                     ComputeResources.builder().cpu("100m").memory("1Gi").build()),
             Map.entry(String.class, "text"),
             Map.entry(boolean.class, true),
+            Map.entry(Boolean.class, true),
             Map.entry(int.class, 7),
             Map.entry(long.class, 7L),
             Map.entry(double.class, 0.5),
