@@ -26,21 +26,16 @@ import picocli.CommandLine.ScopeType;
         abbreviateSynopsis = true)
 public final class Hcp {
     /** Shows the progress of waves, and warnings except those of fabric8 about the alpha version of hcp's API. */
-    private static final Map<String, String> LOGGING = Map.of(
-            "defaultLogLevel",
-            "warn",
-            "showThreadName",
-            "false",
-            "showLogName",
-            "false",
-            "log.io.hcp.core.Upgrades", "info",
+    private static final Map<String, String> LOGGING = Map.ofEntries(
+            Map.entry("defaultLogLevel", "warn"),
+            Map.entry("showThreadName", "false"),
+            Map.entry("showLogName", "false"),
+            Map.entry("log.io.hcp.core.Upgrades", "info"),
             // Vert.x warns of blocked threads while the JVM writes its archive for class data sharing.
-            "log.io.vertx", "error",
+            Map.entry("log.io.vertx", "error"),
             // Vert.x may stop its event loop before a closed connection has notified its listeners.
-            "log.io.netty.util.concurrent.DefaultPromise.rejectedExecution",
-            "off",
-            "log.io.fabric8.kubernetes.client.dsl",
-            "error");
+            Map.entry("log.io.netty.util.concurrent.DefaultPromise.rejectedExecution", "off"),
+            Map.entry("log.io.fabric8.kubernetes.client.dsl", "error"));
 
     @Option(names = "--version", versionHelp = true, description = "Show the version of this tool.")
     boolean version;
