@@ -3,7 +3,6 @@ package io.hcp.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.core.Manifests;
-import io.hcp.testbed.CommandLine.Result;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
