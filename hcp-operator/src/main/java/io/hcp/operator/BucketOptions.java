@@ -4,7 +4,6 @@ import io.hcp.core.SnapshotBucket;
 import io.hcp.datastore.s3.S3Bucket;
 import io.hcp.datastore.s3.S3BucketBuilder;
 import java.io.IOException;
-import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,7 +10,6 @@ import io.hcp.api.etcd.Octets;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.gateway.Lease;
-import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.cluster.Kstatus;
 import io.hcp.testbed.cluster.MaintainedPods;
 import io.hcp.testbed.cluster.SharingWorld;

@@ -9,7 +9,6 @@ import io.hcp.core.internal.cluster.crd.OperatorRoles;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.spec.form.TenantSchema;
-import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.cluster.RequestedPods;
 import io.hcp.testbed.cluster.Rights;
