@@ -38,12 +38,12 @@ class OperatorOptionsTest {
         "--listen=:65536, :8080",
         "--snapshots=, an existing directory",
         "--snapshots=pom.xml, an existing directory",
-        "--usage=false, or --usage",
+        "--usage=false, --usage or --component-metrics",
         "--bucket=backups, s3://backups/tenants",
         "--bucket-endpoint=https://objects.example.com, add --bucket",
         "--bucket-lock-days=0, a positive integer",
-        "--bucket-colour=red, or --usage",
-        "tenants, or --usage"
+        "--bucket-colour=red, --usage or --component-metrics",
+        "tenants, --usage or --component-metrics"
     })
     void parse_invalidOption_namesTheRemedy(String argument, String remedy) {
         assertThatThrownBy(() -> OperatorOptions.parse(List.of(argument)))
