@@ -36,6 +36,6 @@ public record TenantState(
         return summary.ready() && replicas.ready() > 0;
     }
 
-    /** How many pods of a workload there should be, and how many are ready. */
+    /** The desired and the ready pods of a workload. */
     public record PodCount(int desired, int ready) {}
 }

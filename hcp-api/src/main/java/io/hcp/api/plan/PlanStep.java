@@ -1,5 +1,6 @@
 package io.hcp.api.plan;
 
+import io.hcp.api.error.Redaction;
 import io.hcp.api.model.Component;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,7 +24,9 @@ public record PlanStep(
         Optional<Component> component,
         Duration expected,
         Optional<String> irreversible) {
+    /** Redacts credentials, because a reason can name keys from the spec; see {@link Redaction}. */
     public PlanStep {
+        reason = Redaction.ofMessage(reason);
         after = Set.copyOf(after);
     }
 }

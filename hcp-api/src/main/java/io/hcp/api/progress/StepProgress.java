@@ -1,5 +1,6 @@
 package io.hcp.api.progress;
 
+import io.hcp.api.error.Redaction;
 import java.time.Duration;
 
 /**
@@ -12,4 +13,9 @@ import java.time.Duration;
  * @param detail the thing that a running step is waiting for, the error of a failed step, or the result of a completed
  *     step; may be empty, and contains no secrets
  */
-public record StepProgress(String id, String reason, StepState state, int attempts, Duration took, String detail) {}
+public record StepProgress(String id, String reason, StepState state, int attempts, Duration took, String detail) {
+    /** Redacts credentials; see {@link Redaction}. */
+    public StepProgress {
+        detail = Redaction.ofMessage(detail);
+    }
+}

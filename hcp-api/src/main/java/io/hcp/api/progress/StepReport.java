@@ -1,5 +1,6 @@
 package io.hcp.api.progress;
 
+import io.hcp.api.error.Redaction;
 import java.time.Duration;
 
 /**
@@ -10,4 +11,9 @@ import java.time.Duration;
  * @param evidence the result of a completed step or the error of a failed step, without secrets; empty until the step
  *     has ended
  */
-public record StepReport(String id, StepState state, int attempts, Duration took, String evidence) {}
+public record StepReport(String id, StepState state, int attempts, Duration took, String evidence) {
+    /** Redacts credentials; see {@link Redaction}. */
+    public StepReport {
+        evidence = Redaction.ofMessage(evidence);
+    }
+}

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.progress.StepProgress;
+import io.hcp.api.progress.StepReport;
+import io.hcp.api.progress.StepState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +56,17 @@ class PlanTest {
                 API: unavailable for up to 2.4s
                 Digest: 0123456789abcdef""");
         assertThat(plan.touches()).containsExactly(Component.ETCD);
+    }
+
+    @Test
+    void steps_privateKeyAsTheKeyOfAnAnnotation_doNotShowIt() {
+        String text = "the Service differs in metadata.annotations.AGE-SECRET-KEY-1HUNTER2QQPQYSZQGPQYQSZQG";
+
+        assertThat(List.of(
+                        step("expose", text).reason(),
+                        new StepProgress("expose", "", StepState.RUNNING, 1, Duration.ZERO, text).detail(),
+                        new StepReport("expose", StepState.DONE, 1, Duration.ZERO, text).evidence()))
+                .containsOnly("the Service differs in metadata.annotations.(private key)");
     }
 
     @Test
