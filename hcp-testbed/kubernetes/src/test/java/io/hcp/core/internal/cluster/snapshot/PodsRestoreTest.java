@@ -178,6 +178,20 @@ class PodsRestoreTest {
         on(world.open(), hcp -> assertThat(hcp.plan("acme").steps()).isEmpty());
     }
 
+    /** A restore that is killed after it has deleted the claims leaves this state too. */
+    @Test
+    void restore_statusListsClaimsButNoneAndNoStatefulSetExists_forgetsThem() {
+        UnderWorld world = created();
+        SnapshotFile snapshot = snapshot(world);
+        world.destroy("StatefulSet acme-etcd");
+        loseAllVolumes(world);
+
+        on(world.open(), restore("acme", snapshot));
+
+        assertThat(stored(world, "acme")).containsExactly("1", "2");
+        on(world.open(), hcp -> assertThat(hcp.plan("acme").obstacles()).isEmpty());
+    }
+
     @Test
     void restore_tenantDeletedAndCopy_letInWhomTheyLetInBefore() {
         UnderWorld world = created();
