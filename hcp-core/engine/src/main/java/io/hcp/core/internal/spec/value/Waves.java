@@ -1,6 +1,6 @@
 package io.hcp.core.internal.spec.value;
 
-/** The pace of an upgrade of several tenants. */
+/** The sizes of the waves in which several tenants are upgraded. */
 public final class Waves {
     private static final int LARGEST = 16;
 

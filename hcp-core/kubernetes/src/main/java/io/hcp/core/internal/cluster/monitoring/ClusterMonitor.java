@@ -70,9 +70,7 @@ public final class ClusterMonitor implements FleetMonitor, Watcher {
         if (kind.equals(Kind.DEPLOYMENT) || kind.equals(Kind.STATEFUL_SET)) {
             PodCount count = new PodCount(
                     (int) object.number("spec", "replicas"), (int) object.number("status", "readyReplicas"));
-            object.label(ObjectMetadata.TENANT_LABEL)
-                    .filter(tenant -> kind.equals(Kind.STATEFUL_SET) || tenant.equals(object.name()))
-                    .ifPresent(tenant -> counts(kind).put(tenant, count));
+            tenantOf(object).ifPresent(tenant -> counts(kind).put(tenant, count));
             return;
         }
         if (kind.equals(Kind.DATA_STORE)) {
@@ -98,6 +96,12 @@ public final class ClusterMonitor implements FleetMonitor, Watcher {
         }
     }
 
+    /** Returns the tenant whose control plane or etcd this workload runs. Its other Deployments have other names. */
+    private static Optional<String> tenantOf(ClusterObject workload) {
+        return workload.label(ObjectMetadata.TENANT_LABEL)
+                .filter(tenant -> workload.kind().equals(Kind.STATEFUL_SET) || tenant.equals(workload.name()));
+    }
+
     private Map<String, PodCount> counts(Kind workload) {
         return workload.equals(Kind.DEPLOYMENT) ? replicas : members;
     }
@@ -113,8 +117,7 @@ public final class ClusterMonitor implements FleetMonitor, Watcher {
         } else if (kind.equals(Kind.DATA_STORE)) {
             stores.remove(object.name());
         } else if (!kind.equals(Kind.SNAPSHOT_SCHEDULE)) {
-            object.label(ObjectMetadata.TENANT_LABEL)
-                    .filter(tenant -> kind.equals(Kind.STATEFUL_SET) || tenant.equals(object.name()))
+            tenantOf(object)
                     .ifPresent(tenant -> counts(kind)
                             .computeIfPresent(
                                     tenant,

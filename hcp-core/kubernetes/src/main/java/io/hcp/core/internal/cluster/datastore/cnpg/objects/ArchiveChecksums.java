@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** When the AWS SDK of Barman sends checksums to an object store other than AWS S3. No I/O. */
 public enum ArchiveChecksums {
-    /** With every upload. Many object stores reject these requests. */
+    /** Sends checksums with every upload. Many object stores reject these requests. */
     SDK_DEFAULT,
     WHEN_REQUIRED;
 
