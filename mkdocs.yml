@@ -74,6 +74,7 @@ nav:
       - operations/buckets.md
       - operations/shared-etcd.md
       - operations/postgresql.md
+      - operations/moving.md
       - operations/monitoring.md
       - operations/kamaji.md
       - upgrading.md

@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - ''
@@ -82,7 +82,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io
@@ -366,7 +366,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - ''
@@ -383,7 +383,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io
@@ -425,7 +425,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io
@@ -451,7 +451,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io

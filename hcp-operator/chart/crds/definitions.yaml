@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -3772,14 +3772,19 @@ spec:
                 properties:
                   name:
                     description: Name of a shared DataStore in the same namespace.
-                      If unset, the tenant gets a dedicated etcd. Cannot be changed.
+                      If unset, the tenant gets a dedicated etcd. Can be changed only
+                      together with moveFrom.
                     maxLength: 40
                     pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
                     type: string
-                    x-kubernetes-validations:
-                    - rule: self == oldSelf
-                      message: 'keep the current value: the field is immutable; to
-                        use another value, create a new tenant'
+                  moveFrom:
+                    description: 'Datastore that has the tenant''s data: the name
+                      of a DataStore, or DedicatedEtcd. Setting it permits a change
+                      of name, which moves the data. Removing it after the move deletes
+                      the former copy.'
+                    maxLength: 40
+                    pattern: '^(?:(?:DedicatedEtcd|[a-z0-9](?:[-a-z0-9]*[a-z0-9])?))$'
+                    type: string
                   quota:
                     anyOf:
                     - type: integer
@@ -5506,14 +5511,15 @@ spec:
             - rule: '!oldSelf.?networkProfile.?clusterDomain.hasValue() || self.?networkProfile.?clusterDomain.hasValue()'
               message: 'leave networkProfile.clusterDomain unchanged: the field is
                 immutable; to use another value, create a new tenant'
-            - rule: oldSelf.?dataStore.?name.hasValue() == self.?dataStore.?name.hasValue()
-              message: 'leave dataStore.name unchanged: the field is immutable; to
-                use another value, create a new tenant'
-            - rule: '!oldSelf.?dataStore.?etcd.?storage.?size.hasValue() || self.?dataStore.?etcd.?storage.?size.hasValue()'
+            - rule: '!oldSelf.?dataStore.?etcd.?storage.?size.hasValue() || self.?dataStore.?etcd.?storage.?size.hasValue()
+                || (self.?dataStore.?name.hasValue() && self.?dataStore.?moveFrom.orValue('''')
+                != ''DedicatedEtcd'')'
               message: 'leave dataStore.etcd.storage.size unchanged: the field is
                 immutable; to use another value, create a new tenant'
             - rule: '!oldSelf.?dataStore.?etcd.?storage.?storageClassName.hasValue()
-                || self.?dataStore.?etcd.?storage.?storageClassName.hasValue()'
+                || self.?dataStore.?etcd.?storage.?storageClassName.hasValue() ||
+                (self.?dataStore.?name.hasValue() && self.?dataStore.?moveFrom.orValue('''')
+                != ''DedicatedEtcd'')'
               message: 'leave dataStore.etcd.storage.storageClassName unchanged: the
                 field is immutable; to use another value, create a new tenant'
             - rule: '!oldSelf.?pki.?authorityValidity.hasValue() || self.?pki.?authorityValidity.hasValue()'
@@ -5529,7 +5535,9 @@ spec:
             - rule: oldSelf.?pki.?authorities.?etcd.?secretName.hasValue() == self.?pki.?authorities.?etcd.?secretName.hasValue()
               message: 'leave pki.authorities.etcd.secretName unchanged: the field
                 is immutable; to use another value, create a new tenant'
-            - rule: '!oldSelf.?dataStore.?etcd.?members.hasValue() || self.?dataStore.?etcd.?members.hasValue()'
+            - rule: '!oldSelf.?dataStore.?etcd.?members.hasValue() || self.?dataStore.?etcd.?members.hasValue()
+                || (self.?dataStore.?name.hasValue() && self.?dataStore.?moveFrom.orValue('''')
+                != ''DedicatedEtcd'')'
               message: 'leave dataStore.etcd.members unchanged: etcd members can be
                 added, but not removed'
           status:
@@ -5587,6 +5595,12 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
+              dataStore:
+                description: 'Datastore that has the tenant''s data: the name of a
+                  DataStore, or DedicatedEtcd. Set once the tenant has been asked
+                  to move.'
+                maxLength: 63
+                type: string
               record:
                 description: Copy of the annotation hcp.io/record, in which hcp stores
                   internal state of the tenant.
@@ -5668,6 +5682,14 @@ spec:
             '''') + ''"''))'
           message: 'use the current version or a newer one: stored objects cannot
             be downgraded'
+        - rule: '(self.spec.?dataStore.?name.orValue(''DedicatedEtcd'') in [oldSelf.spec.?dataStore.?name.orValue(''DedicatedEtcd'')]
+            && self.spec.?dataStore.?moveFrom.orValue('''') in [oldSelf.spec.?dataStore.?moveFrom.orValue('''')])
+            || self.spec.?dataStore.?moveFrom.orValue('''') in [oldSelf.?status.?dataStore.orValue(oldSelf.spec.?dataStore.?moveFrom.orValue(oldSelf.spec.?dataStore.?name.orValue(''DedicatedEtcd'')))]
+            || (self.spec.?dataStore.?name.orValue(''DedicatedEtcd'') in [oldSelf.?status.?dataStore.orValue(oldSelf.spec.?dataStore.?moveFrom.orValue(oldSelf.spec.?dataStore.?name.orValue(''DedicatedEtcd'')))]
+            && (!self.spec.?dataStore.?moveFrom.hasValue() || oldSelf.?status.?dataStore.hasValue()))'
+          message: dataStore.name is immutable unless dataStore.moveFrom names the
+            datastore that has the tenant's data, or DedicatedEtcd; remove moveFrom
+            only after the move
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -5676,7 +5698,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6177,7 +6199,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6299,7 +6321,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6552,7 +6574,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6662,7 +6684,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6794,7 +6816,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 spec:
   group: hcp.io
   scope: Namespaced

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - ''
@@ -55,7 +55,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io
@@ -360,7 +360,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - ''
@@ -376,7 +376,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io
@@ -417,7 +417,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io
@@ -442,7 +442,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '14'
+    hcp.io/crd-revision: '15'
 rules:
 - apiGroups:
   - hcp.io

@@ -128,6 +128,12 @@ public record Condition(String type, Status status, String reason, String messag
     public static final String ADOPTION_COMPLETE = "AdoptionComplete";
 
     /**
+     * False until the tenant's data is in the datastore that the spec names. Then true, until the user confirms the move
+     * and the former copy is deleted. Absent otherwise.
+     */
+    public static final String DATA_MOVED = "DataMoved";
+
+    /**
      * False if the stored spec violates validation rules that were added to this library after the spec was stored. The
      * tenant is still reconciled, and an update may keep the invalid values that are already stored. Absent if the spec
      * is valid.

@@ -12,6 +12,9 @@ import org.immutables.value.Value;
 @Value.Immutable
 @ModelStyle
 public abstract class DataStoreProfile implements WithDataStoreProfile {
+    /** Stands for the tenant's own etcd in {@link #moveFrom()} and {@link #movedTo}. No DataStore can have this name. */
+    public static final String DEDICATED_ETCD = "DedicatedEtcd";
+
     DataStoreProfile() {}
 
     public static Builder builder() {
@@ -19,10 +22,25 @@ public abstract class DataStoreProfile implements WithDataStoreProfile {
     }
 
     /**
-     * The name of the shared {@link DataStore} to use. Default: none, so the tenant gets its own etcd. Cannot be
-     * changed.
+     * The name of the shared {@link DataStore} to use. Default: none, so the tenant gets its own etcd. Can be
+     * changed only together with {@link #moveFrom()}.
      */
     public abstract Optional<String> name();
+
+    /**
+     * The datastore that the tenant's data moves from: the name of a {@link DataStore}, or {@link #DEDICATED_ETCD}.
+     * Setting it permits a change of {@link #name()}. The API is unavailable while the data is copied. Not supported by
+     * the local backend.
+     *
+     * <p>After the move, that datastore keeps its copy, which the tenant can no longer access. Unsetting this field
+     * confirms the move, and deletes the copy.
+     *
+     * <pre>{@code
+     * hcp.update("acme", t -> t.withDataStore(t.dataStore().movedTo("postgres"))).awaitReady(limit);
+     * hcp.update("acme", t -> t.withDataStore(t.dataStore().confirmed())).awaitReady(limit);
+     * }</pre>
+     */
+    public abstract Optional<String> moveFrom();
 
     /**
      * The tenant's storage quota, at least 16Mi. Default: no quota. Not supported by the local backend.
@@ -35,10 +53,31 @@ public abstract class DataStoreProfile implements WithDataStoreProfile {
      */
     public abstract Optional<Quantity> quota();
 
-    /** The settings of the tenant's own etcd. They must stay unset if the tenant uses a shared datastore. */
+    /** The settings of the tenant's own etcd. They must stay unset in a shared datastore, unless the tenant moves from its own etcd. */
     @Value.Default
     public EtcdProfile etcd() {
         return EtcdProfile.builder().build();
+    }
+
+    /**
+     * Returns a copy that moves the tenant to another datastore, or this profile if it already names that datastore.
+     *
+     * @param target the name of a {@link DataStore}, or {@link #DEDICATED_ETCD}
+     */
+    public final DataStoreProfile movedTo(String target) {
+        String source = name().orElse(DEDICATED_ETCD);
+        boolean needsEtcd = source.equals(DEDICATED_ETCD) || target.equals(DEDICATED_ETCD);
+        return source.equals(target)
+                ? this
+                : withName(Optional.of(target).filter(store -> !store.equals(DEDICATED_ETCD)))
+                        .withMoveFrom(source)
+                        .withEtcd(needsEtcd ? etcd() : EtcdProfile.builder().build());
+    }
+
+    /** Returns a copy that confirms a finished move, so that the former datastore's copy of the data is deleted. */
+    public final DataStoreProfile confirmed() {
+        return withMoveFrom(Optional.empty())
+                .withEtcd(name().isEmpty() ? etcd() : EtcdProfile.builder().build());
     }
 
     /** Builds a {@link DataStoreProfile}. Not thread-safe. */

@@ -353,7 +353,7 @@ public final class HostedControlPlanes implements AutoCloseable {
 
     /** Returns the API for the datastores that tenants share. */
     public SharedDataStores sharedDataStores() {
-        return new SharedDataStores(engine.backend().dataStores());
+        return new SharedDataStores(engine);
     }
 
     /** Returns the API for monitoring systems. */

@@ -1,14 +1,23 @@
 package io.hcp.core;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.ControlPlane;
 import io.hcp.api.SharedDataStore;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.DataStoreProfile;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.engine.DataStoreBackend;
+import io.hcp.core.internal.engine.Engine;
+import io.hcp.core.internal.engine.Updates;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * Registers, finds and unregisters the datastores that tenants share. Thread-safe.
@@ -19,10 +28,15 @@ import java.util.Optional;
  * }</pre>
  */
 public final class SharedDataStores {
+    /** Only a safety limit, because the steps of a move have their own timeouts. */
+    private static final Duration LONGEST_MOVE = Duration.ofHours(12);
+
+    private final Engine engine;
     private final DataStoreBackend backend;
 
-    SharedDataStores(DataStoreBackend backend) {
-        this.backend = backend;
+    SharedDataStores(Engine engine) {
+        this.engine = engine;
+        this.backend = engine.backend().dataStores();
     }
 
     /**
@@ -62,6 +76,68 @@ public final class SharedDataStores {
      */
     public Optional<SharedDataStore> get(String name) {
         return backend.find(name);
+    }
+
+    /**
+     * Moves all tenants of a shared datastore to another datastore, one at a time and in the order of their names.
+     * Blocking. The API of each tenant is unavailable while its data is copied. The first failure ends the call, and
+     * calling it again continues. The drained datastore keeps its copies until {@link #confirmDrain}.
+     *
+     * @param target the name of another datastore, or {@link DataStoreProfile#DEDICATED_ETCD}
+     * @return the names of the tenants that have left the datastore, including those of an earlier call
+     * @throws HcpException with kind {@code NOT_FOUND} if the datastore does not exist, or the error of the first tenant
+     *     that cannot move. The local backend moves no tenants
+     * @see DataStoreProfile#moveFrom()
+     */
+    @CanIgnoreReturnValue
+    public List<String> drain(String name, String target) {
+        if (name.equals(target)) {
+            throw new InvalidSpecException(Problem.of("MoveToItself", "target", target, "name another datastore"));
+        }
+        return updateEach(
+                name,
+                store -> store.name().equals(Optional.of(name)) || isLeaving(store, name),
+                store -> isLeaving(store, name) ? store : store.movedTo(target));
+    }
+
+    /**
+     * Confirms the moves of all tenants that have left a shared datastore, which deletes their copies in it. Blocking.
+     *
+     * @return the names of these tenants
+     * @throws InvalidSpecException if the move of a tenant has not finished
+     * @throws HcpException with kind {@code NOT_FOUND} if the datastore does not exist
+     */
+    @CanIgnoreReturnValue
+    public List<String> confirmDrain(String name) {
+        return updateEach(
+                name, store -> isLeaving(store, name), store -> isLeaving(store, name) ? store.confirmed() : store);
+    }
+
+    private static boolean isLeaving(DataStoreProfile store, String name) {
+        return store.moveFrom().equals(Optional.of(name));
+    }
+
+    private List<String> updateEach(
+            String name, Predicate<DataStoreProfile> selected, UnaryOperator<DataStoreProfile> change) {
+        if (get(name).isEmpty()) {
+            throw new HcpException(
+                    ErrorKind.NOT_FOUND,
+                    "datastore \"" + name + "\" does not exist",
+                    "use one of "
+                            + list().stream().map(store -> store.spec().name()).toList());
+        }
+        List<String> tenants = engine.list("").stream()
+                .map(ControlPlane::spec)
+                .filter(tenant -> selected.test(tenant.dataStore()))
+                .map(TenantControlPlane::name)
+                .sorted()
+                .toList();
+        for (String tenant : tenants) {
+            new Updates(engine)
+                    .update(tenant, spec -> spec.withDataStore(change.apply(spec.dataStore())))
+                    .awaitReady(LONGEST_MOVE);
+        }
+        return tenants;
     }
 
     /**

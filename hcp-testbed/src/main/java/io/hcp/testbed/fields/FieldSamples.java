@@ -195,6 +195,10 @@ public final class FieldSamples {
                                         tenant -> tenant.withDataStore(store -> store.name("shared")
                                                 .etcd(EtcdProfile.builder().build()))),
                                 new FieldSample(
+                                        "spec.dataStore.moveFrom",
+                                        tenant -> tenant.withDataStore(
+                                                tenant.dataStore().movedTo("shared"))),
+                                new FieldSample(
                                         "spec.dataStore.quota",
                                         tenant -> tenant.withDataStore(store -> store.quota("500Mi"))),
                                 etcd("members", e -> e.members(3)),

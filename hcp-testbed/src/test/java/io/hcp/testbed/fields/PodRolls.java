@@ -8,6 +8,7 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.plan.StepIds;
+import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.cluster.UserCertificate;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
@@ -18,7 +19,7 @@ import java.util.List;
 final class PodRolls {
     private static final String NAME = "acme";
 
-    private final UnderWorld world = new UnderWorld();
+    private final UnderWorld world = SharingWorld.open();
     private final HostedControlPlanes hcp = InMemoryPods.on(world.open());
     private final TenantControlPlane base;
 
@@ -45,6 +46,9 @@ final class PodRolls {
             return "blocked";
         }
         List<String> steps = plan.steps().stream().map(PlanStep::id).toList();
+        if (steps.contains("copy data")) {
+            return "all, during a [move](../operations/moving.md)";
+        }
         boolean members = steps.contains(StepIds.ROLL_DATASTORE);
         boolean replicas = steps.contains(StepIds.ROLL_CONTROL_PLANE);
         return members ? (replicas ? "members, replicas" : "members") : (replicas ? "replicas" : "none");

@@ -10,7 +10,14 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /** Executes the steps of a history. */
-record Actions(UnderWorld world, Calls calls, Commands commands, NodeFaults nodes, LabelUpdates updates, Model model) {
+record Actions(
+        UnderWorld world,
+        Calls calls,
+        Commands commands,
+        NodeFaults nodes,
+        LabelUpdates updates,
+        Moves moves,
+        Model model) {
     /** The step had no object to act on. */
     static final String NOTHING = "nothing";
 
@@ -65,6 +72,7 @@ record Actions(UnderWorld world, Calls calls, Commands commands, NodeFaults node
             case NODE_FAULT -> nodes.inject(choice, process, model);
             case UPDATE -> updates.update(process, choice);
             case KUBECTL_FLEET -> model.hasKamaji() ? commands.requestAdoption(choice) : commands.requestWaves(choice);
+            case MOVE -> moves.request(process, choice);
             case BUCKET -> calls.snapshot(process);
         };
     }

@@ -1,14 +1,17 @@
 package io.hcp.testbed.simulation;
 
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.form.DataStoreSchema;
 import io.hcp.core.internal.spec.form.TenantSchema;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
 import java.util.List;
@@ -25,13 +28,39 @@ record Administrator(UnderWorld world) {
                 .toList();
     }
 
+    /** Applies a spec, unless the CRD's rule for the datastore refuses it. */
     void apply(TenantControlPlane tenant) {
+        if (!acceptsDataStore(tenant)) {
+            return;
+        }
         // An object from a backup has no field managers, so that applying would not remove the invalid fields.
         Optional.ofNullable(world.objects().get(Kind.TENANT + " " + tenant.name()))
-                .ifPresent(found -> update(found.with(null, "spec", "kubernetes", "featureGates")
+                .ifPresent(found -> update(withDataStore(found, tenant)
+                        .with(null, "spec", "kubernetes", "featureGates")
                         .with(null, "spec", "networkProfile", "namedCertificates")));
         world.applyAsOther(new ClusterObject(Kind.TENANT, TenantSchema.TENANT.write(tenant))
                 .with("tenants", "metadata", "namespace"));
+    }
+
+    /** Evaluates that rule, which the simulated API server lacks. {@code MoveRuleIT} tests the real one. */
+    boolean acceptsDataStore(TenantControlPlane tenant) {
+        ClusterObject old = world.objects().get(Kind.TENANT + " " + tenant.name());
+        if (old == null) {
+            return true;
+        }
+        Optional<String> source = tenant.dataStore().moveFrom();
+        Optional<String> reported = old.text("status", DataLocation.STATUS_FIELD);
+        String location = reported.or(() -> DataLocation.source(old)).orElse(DataLocation.desired(old));
+        return (Stores.of(tenant).equals(DataLocation.desired(old)) && source.equals(DataLocation.source(old)))
+                || source.equals(Optional.of(location))
+                || (Stores.of(tenant).equals(location) && (source.isEmpty() || reported.isPresent()));
+    }
+
+    private static ClusterObject withDataStore(ClusterObject found, TenantControlPlane tenant) {
+        DataStoreProfile store = tenant.dataStore();
+        ClusterObject named = found.with(store.name().orElse(null), "spec", "dataStore", "name")
+                .with(store.moveFrom().orElse(null), "spec", "dataStore", "moveFrom");
+        return Stores.hasOwnEtcd(store) ? named : named.with(null, "spec", "dataStore", "etcd");
     }
 
     void apply(DataStore store) {
@@ -92,7 +121,9 @@ record Administrator(UnderWorld world) {
 
     /** Removes an object despite its finalizers, and restores it from a backup of that moment. */
     void replaceFromBackup(ClusterObject object, boolean withStatus) {
-        update(object.with(null, "metadata", "finalizers"));
+        // The garbage collector has deleted the object if its owner was replaced first.
+        Optional.ofNullable(world.objects().get(object.id()))
+                .ifPresent(present -> update(present.with(null, "metadata", "finalizers")));
         world.destroy(object.id());
         restore(object, withStatus);
     }

@@ -34,7 +34,7 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
     private static final int AFTER_ROTATION = 180_000;
 
     private static final Set<Action> ADDED_AT_THE_END =
-            Set.of(Action.OLDER_OBJECT, Action.NODE_FAULT, Action.UPDATE, Action.KUBECTL_FLEET);
+            Set.of(Action.OLDER_OBJECT, Action.NODE_FAULT, Action.UPDATE, Action.KUBECTL_FLEET, Action.MOVE);
 
     enum Store {
         ONE_MEMBER,
@@ -108,7 +108,9 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         /** See {@link LabelUpdates}. */
         UPDATE,
         /** A TenantOperation for an adoption, or for an upgrade in waves. */
-        KUBECTL_FLEET
+        KUBECTL_FLEET,
+        /** See {@link Moves}. */
+        MOVE
     }
 
     /**
@@ -151,7 +153,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                                 olderObjects(seed, actions),
                                 nodeFaults(seed, actions),
                                 updates(seed, actions),
-                                fleetRequests(seed, actions))
+                                fleetRequests(seed, actions),
+                                moves(seed, actions))
                         .flatMap(part -> part)
                         .toList());
     }
@@ -190,6 +193,13 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                 new SplittableRandom(seed).split().split().split().split().nextLong());
         return IntStream.range(0, seed % 7 == 1 ? 4 : 0)
                 .mapToObj(i -> step(i % 2 == 0 ? Action.KUBECTL_FLEET : oneOf(actions, random), random));
+    }
+
+    /** Returns further steps for a third of the seeds, like {@link #olderObjects}. */
+    private static Stream<Step> moves(long seed, List<Action> actions) {
+        Random random = new Random(new SplittableRandom(~seed).nextLong());
+        return IntStream.range(0, seed % 3 == 1 ? 10 : 0)
+                .mapToObj(i -> step(i % 3 == 1 ? Action.MOVE : oneOf(actions, random), random));
     }
 
     private static Step step(Action action, Random random) {

@@ -10,6 +10,8 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.testbed.cluster.Databases;
 import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.fake.FakeApiServer;
 import io.hcp.testbed.fake.FakeEtcd;
@@ -50,7 +52,6 @@ final class Model {
     private final KeyInvariants keys;
     private final RequestInvariants requests = new RequestInvariants();
     private final RestoredPods restoredPods = new RestoredPods();
-    private final StoredSecrets secrets;
 
     private final Set<String> acknowledged = new TreeSet<>();
     /** The data of the CA Secrets, by object id. */
@@ -75,6 +76,19 @@ final class Model {
 
     private long nextWrite;
 
+    /** The kind of datastore that the replicas last used. */
+    private Driver driver;
+
+    private enum Driver {
+        DEDICATED,
+        SHARED_ETCD,
+        POSTGRESQL;
+
+        static Driver of(History.Store store) {
+            return store.isPostgresql() ? POSTGRESQL : store.isShared() ? SHARED_ETCD : DEDICATED;
+        }
+    }
+
     Model(UnderWorld world, SnapshotFiles snapshots, Trace trace, Databases databases, History.Store store) {
         this.world = world;
         this.snapshots = snapshots;
@@ -83,13 +97,35 @@ final class Model {
         this.store = store;
         this.id = store == History.Store.ADOPTED ? KamajiWorld.SCHEMA : ID;
         this.keys = new KeyInvariants(world, trace, restoredPods);
-        String root = store.isShared() && !store.isPostgresql() ? "/" + id : "/registry";
-        this.secrets = new StoredSecrets(() -> datastores().stream().findFirst(), root + "/secrets/default/");
-        world.apiServers().serve(Platform.NAME, secrets);
+        this.driver = Driver.of(store);
+        world.apiServers().serve(Platform.NAME, secrets());
         sharedPart(NEIGHBOUR_ID)
                 .orElseThrow()
                 .store(new KeyValue(Octets.utf8("/" + NEIGHBOUR_ID + "/pods/one"), Octets.utf8("neighbour"), 0));
         this.neighbour = neighbour();
+    }
+
+    private StoredSecrets secrets() {
+        String root = driver == Driver.SHARED_ETCD ? "/" + id : "/registry";
+        return new StoredSecrets(() -> datastores().stream().findFirst(), root + "/secrets/default/");
+    }
+
+    /** Reads the datastore from the pods, and not from what the library has recorded. */
+    private void followMoves() {
+        List<Driver> used = readyPods(ObjectMetadata.CONTROL_PLANE)
+                .filter(pod -> store != History.Store.ADOPTED && !restoredPods.isExempt(pod))
+                .map(PodView::new)
+                .map(pod -> pod.runs("kine")
+                        ? Driver.POSTGRESQL
+                        : pod.mentions("--etcd-prefix=/" + id) ? Driver.SHARED_ETCD : Driver.DEDICATED)
+                .distinct()
+                .toList();
+        Violation.require(used.size() <= 1, "replicas use two datastores", () -> used);
+        if (used.size() == 1 && used.get(0) != driver) {
+            trace.occurred("moved from " + driver + " to " + used.get(0));
+            driver = used.get(0);
+            world.apiServers().serve(Platform.NAME, secrets());
+        }
     }
 
     /** Whether the tenant has served, and has not been deleted with its CAs since. */
@@ -169,6 +205,7 @@ final class Model {
         if (now != objects) {
             objects = now;
             restoredPods.follow(objects);
+            followMoves();
             followDeletion();
             followRestore();
             checkCertificates();
@@ -189,7 +226,7 @@ final class Model {
     }
 
     private void checkValues(FakeEtcd etcd) {
-        List<StoredValue> values = secrets.in(etcd);
+        List<StoredValue> values = secrets().in(etcd);
         Set<String> missing = new TreeSet<>(acknowledged);
         values.forEach(value -> missing.remove(value.content()));
         Violation.require(
@@ -218,8 +255,10 @@ final class Model {
         String value = VALUE + world.time().nanoTime();
         List<FakeApiServer> servers = servers();
         if (!authorities.isEmpty() && !servers.isEmpty()) {
-            secrets.store(
-                    etcd, servers.get(acknowledged.size() % servers.size()).write(value));
+            secrets()
+                    .store(
+                            etcd,
+                            servers.get(acknowledged.size() % servers.size()).write(value));
             acknowledged.add(value);
             interrupted = Optional.empty();
             trace.occurred("write acknowledged");
@@ -249,8 +288,8 @@ final class Model {
     }
 
     private List<FakeEtcd> datastores() {
-        return store.isShared()
-                ? sharedPart(id).stream().toList()
+        return driver != Driver.DEDICATED
+                ? part(driver, id).stream().toList()
                 : readyPods(ObjectMetadata.ETCD)
                         .flatMap(pod -> world.etcdOfMember(pod.name()).stream())
                         .distinct()
@@ -259,7 +298,11 @@ final class Model {
 
     /** Returns the tenant's storage in the shared datastore, or empty if its API server cannot log in. */
     private Optional<FakeEtcd> sharedPart(String tenantId) {
-        return store.isPostgresql()
+        return part(Driver.of(store), tenantId);
+    }
+
+    private Optional<FakeEtcd> part(Driver kind, String tenantId) {
+        return kind == Driver.POSTGRESQL
                 ? databases.serve(tenantId)
                 : Optional.of(world.etcd()).filter(etcd -> etcd.users().containsKey(tenantId));
     }

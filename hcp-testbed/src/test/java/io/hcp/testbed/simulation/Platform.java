@@ -1,13 +1,16 @@
 package io.hcp.testbed.simulation;
 
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.EncryptionProvider;
+import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.PostgresqlLogin;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.Upgrade;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
@@ -25,6 +28,9 @@ import java.util.Set;
 final class Platform {
     static final String NAME = "acme";
     static final String STORE = "store";
+    /** A datastore of the kind that {@link #STORE} is not. */
+    static final String OTHER_STORE = "other";
+
     static final String NEIGHBOUR_STORE = "neighbours";
 
     static final List<String> VERSIONS = List.of("1.35.9", "1.36.3", "1.37.2");
@@ -32,6 +38,9 @@ final class Platform {
     private final UnderWorld world;
     private final History.Store kind;
     private TenantControlPlane tenant;
+
+    /** The settings of the tenant's own etcd when it last had one. */
+    private EtcdProfile etcd = EtcdProfile.builder().build();
 
     Platform(UnderWorld world, History history) {
         this.world = world;
@@ -55,6 +64,15 @@ final class Platform {
         return tenant;
     }
 
+    /** Asks for a move from {@code location} to {@code target}; or, if they are equal, confirms or cancels a move. */
+    void move(String location, String target) {
+        if (Stores.hasOwnEtcd(tenant.dataStore())) {
+            etcd = tenant.dataStore().etcd();
+        }
+        DataStoreProfile moved = Stores.at(tenant, location).dataStore().movedTo(target);
+        tenant = tenant.withDataStore(Stores.hasOwnEtcd(moved) ? moved.withEtcd(etcd) : moved);
+    }
+
     /** Returns the spec with which the tenant can be adopted. */
     TenantControlPlane ofKamaji() {
         return KamajiWorld.ACME
@@ -69,7 +87,8 @@ final class Platform {
 
     DataStore store(String name) {
         DataStore.Builder store = DataStore.builder().name(name);
-        if (kind == History.Store.PASSWORDS) {
+        boolean isOther = name.equals(OTHER_STORE);
+        if (kind == History.Store.PASSWORDS && !isOther) {
             return store.postgresql(p -> p.server("postgresql.example:5432")
                             .login(PostgresqlLogin.PASSWORD)
                             .administrator("database-root")
@@ -77,7 +96,7 @@ final class Platform {
                             .signer(signer(name)))
                     .build();
         }
-        return kind == History.Store.POSTGRESQL
+        return kind.isPostgresql() != isOther
                 ? store.postgresql(p -> p.server("postgresql.example:5432")
                                 .administrator("etcd-root")
                                 .signer("etcd-tenants"))
@@ -103,7 +122,8 @@ final class Platform {
         tenant = switch (change) {
             case "no change" -> tenant;
             case "upgrade" -> raised("1.36.3");
-            case "three members" -> kind.isShared() ? tenant : tenant.withDataStore(d -> d.etcd(e -> e.members(3)));
+            case "three members" ->
+                Stores.hasOwnEtcd(tenant.dataStore()) ? tenant.withDataStore(d -> d.etcd(e -> e.members(3))) : tenant;
             case "encryption" -> tenant.withKubernetes(k -> k.encryptionAtRest(e -> e.resources(List.of("secrets"))));
             case "flag" ->
                 tenant.withControlPlane(p -> p.scheduler(s -> s.extraArgs(Map.of("v", "" + choice.nextInt(5)))));

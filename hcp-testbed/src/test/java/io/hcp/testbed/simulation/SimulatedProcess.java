@@ -23,6 +23,7 @@ import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
+import io.hcp.testbed.cluster.Databases;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderMachines;
 import io.hcp.testbed.fake.UnderWorld;

@@ -2,6 +2,9 @@ package io.hcp.testbed.simulation;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.DataLocation;
+import io.hcp.core.internal.spec.value.Stores;
+import io.hcp.testbed.cluster.Databases;
 import io.hcp.testbed.cluster.KamajiWorld;
 import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.UnderWorld;
@@ -104,6 +107,7 @@ public final class Simulation {
                 new Commands(world, platform, model),
                 nodes,
                 new LabelUpdates(world, trace),
+                new Moves(new Administrator(world), platform, model, history.store()),
                 model);
         if (history.store() == History.Store.ADOPTED) {
             adopt(platform, model, actions);
@@ -199,6 +203,7 @@ public final class Simulation {
     private void converge(Model model, Actions actions) {
         Remedies remedies = new Remedies(world, actions, model, snapshots);
         for (long round = 0; round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES); round++) {
+            actions.moves().followRemedy().ifPresent(remedy -> tell("remedy: " + remedy, ""));
             actions.commands().sync();
             if (model.hasKamaji()) {
                 String unused = round % 2 == 0
@@ -239,7 +244,8 @@ public final class Simulation {
             return Optional.of("it does not serve");
         }
         ClusterObject tenant = model.tenant().orElseThrow();
-        if (model.readyMembers() < tenant.number("spec", "dataStore", "etcd", "members")
+        boolean hasOwnEtcd = Stores.isDedicated(DataLocation.desired(tenant));
+        if ((hasOwnEtcd && model.readyMembers() < tenant.number("spec", "dataStore", "etcd", "members"))
                 || !Remedies.problem(tenant).isEmpty()) {
             return Optional.of("a member is not ready");
         }

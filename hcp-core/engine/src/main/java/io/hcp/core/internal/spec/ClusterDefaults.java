@@ -16,6 +16,7 @@ import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.StorageProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.value.EtcdQuota;
+import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -82,9 +83,9 @@ public final class ClusterDefaults {
                 desired.dataStore().etcd().members(),
                 stored.map(known -> known.dataStore().etcd().members()));
         TenantControlPlane replicated = desired.withControlPlane(plane -> plane.replicas(replicas));
-        return desired.dataStore().name().isPresent()
-                ? replicated
-                : replicated.withDataStore(store -> store.etcd(etcd -> etcd.members(members)));
+        return Stores.hasOwnEtcd(desired.dataStore())
+                ? replicated.withDataStore(store -> store.etcd(etcd -> etcd.members(members)))
+                : replicated;
     }
 
     private static int raised(OptionalInt desired, Optional<OptionalInt> stored) {
@@ -244,9 +245,8 @@ public final class ClusterDefaults {
      */
     private static DataStoreProfile dataStore(
             DataStoreProfile desired, Optional<DataStoreProfile> stored, Requests requests) {
-        return desired.name().isPresent()
-                ? desired
-                : desired.withEtcd(etcd(desired.etcd(), stored.map(DataStoreProfile::etcd), requests.etcd()));
+        Optional<EtcdProfile> known = stored.filter(Stores::hasOwnEtcd).map(DataStoreProfile::etcd);
+        return Stores.hasOwnEtcd(desired) ? desired.withEtcd(etcd(desired.etcd(), known, requests.etcd())) : desired;
     }
 
     private static EtcdProfile etcd(EtcdProfile desired, Optional<EtcdProfile> stored, ResourceProfile requests) {

@@ -11,6 +11,7 @@ import io.hcp.api.model.PkiProfile;
 import io.hcp.api.model.StorageProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.value.NodeProxy;
+import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,8 +59,7 @@ public final class SpecDefaults {
                         .withEtcd(etcd(
                                 desired.dataStore().etcd(),
                                 // A tenant on a shared datastore inherits no etcd settings.
-                                stored.filter(tenant ->
-                                                desired.dataStore().name().isEmpty())
+                                stored.filter(tenant -> Stores.hasOwnEtcd(desired.dataStore()))
                                         .map(tenant -> tenant.dataStore().etcd()))))
                 .withPki(pki(desired.pki(), stored.map(TenantControlPlane::pki)))
                 .withAddons(addons(desired, stored));

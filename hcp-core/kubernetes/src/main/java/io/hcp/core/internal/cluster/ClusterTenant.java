@@ -75,7 +75,7 @@ final class ClusterTenant implements EngineTenant {
         @Override
         public Optional<PreparedPlan> recover(HcpException failure, TenantLease lease) {
             return features.planning
-                    .toRollBack(plan())
+                    .toRollBack(plan(), failure)
                     .or(() -> features.fallback.afterFailure(plan(), failure))
                     .map(next -> new Prepared(next, features));
         }
@@ -88,7 +88,7 @@ final class ClusterTenant implements EngineTenant {
 
     @Override
     public Optional<TenantControlPlane> description() {
-        return base.resource.readWritten().map(TenantResource::spec);
+        return base.resource.readWritten().map(TenantResource::desiredSpec);
     }
 
     @Override

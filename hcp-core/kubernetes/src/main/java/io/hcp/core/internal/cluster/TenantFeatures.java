@@ -36,6 +36,7 @@ import io.hcp.core.internal.cluster.endpoint.BalancerWait;
 import io.hcp.core.internal.cluster.endpoint.EgressChoice;
 import io.hcp.core.internal.cluster.endpoint.EndpointPlanner;
 import io.hcp.core.internal.cluster.endpoint.EndpointSteps;
+import io.hcp.core.internal.cluster.etcd.EmptyEtcd;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.etcd.EtcdPlanner;
 import io.hcp.core.internal.cluster.etcd.EtcdRoll;
@@ -49,6 +50,10 @@ import io.hcp.core.internal.cluster.etcd.QuorumRecovery;
 import io.hcp.core.internal.cluster.etcd.StrandedMembers;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
+import io.hcp.core.internal.cluster.move.CopySteps;
+import io.hcp.core.internal.cluster.move.MoveObserver;
+import io.hcp.core.internal.cluster.move.MovePlanner;
+import io.hcp.core.internal.cluster.move.MoveSteps;
 import io.hcp.core.internal.cluster.probe.ProbeFindings;
 import io.hcp.core.internal.cluster.probe.QuotaSteps;
 import io.hcp.core.internal.cluster.probe.TenantProbe;
@@ -210,8 +215,23 @@ final class TenantFeatures implements ManagedTenant {
                         nodes),
                 rollouts);
         UpgradeObserver upgrades = upgrades(b, rollouts);
-        planning =
-                new TenantPlanning(b.resource, b.reader, resolver, provisioner, rotations, upgrades, deletion, adopter);
+        var emptyEtcd = new EmptyEtcd(b.reader, b.watch, etcd);
+        PodRemoval pods = deletion.steps().pods();
+
+        var moves = new MoveObserver(
+                connections,
+                new MovePlanner(
+                        new CopySteps(b.reader, connections, data, authorities, pods, emptyEtcd),
+                        new MoveSteps(
+                                b.clock,
+                                b.reader,
+                                connections,
+                                pods,
+                                planner.controlPlane().certificates(),
+                                b.journal),
+                        planner.readiness()));
+        planning = new TenantPlanning(
+                b.resource, b.reader, resolver, provisioner, rotations, upgrades, moves, deletion, adopter);
         fallback = new FallbackPlanning(planning, b.resource, b.reader, upgrades.operations(), b.changes, b.journal);
         rotation = new ClusterRotation(
                 b.cluster,
@@ -225,8 +245,6 @@ final class TenantFeatures implements ManagedTenant {
         upgrade = new ClusterUpgrade(
                 b.cluster, b.resource, b.reader, provisioner, upgrades.planner(), upgrades.preflight());
 
-        var emptyEtcd = new EtcdRestoreSteps(
-                b.clock, b.reader, b.status, b.watch, deletion.steps().pods(), etcd);
         restore = new RestorePlanner(
                 b.clock,
                 b.reader,
@@ -245,7 +263,7 @@ final class TenantFeatures implements ManagedTenant {
                         kms,
                         connections,
                         data,
-                        emptyEtcd));
+                        new EtcdRestoreSteps(b.clock, b.reader, pods, emptyEtcd)));
         snapshots = new Snapshots(
                 b.clock,
                 b.namespace.random(),

@@ -1,5 +1,8 @@
 package io.hcp.core.internal.cluster;
 
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
@@ -8,11 +11,14 @@ import io.hcp.core.internal.cluster.adoption.Adopter;
 import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.deletion.DeletionPlanner;
+import io.hcp.core.internal.cluster.move.MoveObserver;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
+import io.hcp.core.internal.cluster.provisioning.RequestedChanges.DataMove;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rotation.RotationPlanner;
 import io.hcp.core.internal.cluster.rotation.RotationState;
@@ -36,11 +42,12 @@ record TenantPlanning(
         Provisioner provisioner,
         RotationPlanner rotation,
         UpgradeObserver upgrade,
+        MoveObserver move,
         DeletionPlanner deletion,
         Adopter adopter) {
     ClusterPlan toApply(Function<Optional<TenantControlPlane>, TenantControlPlane> desired) {
         StoredTenant stored = inspected(reader.read());
-        return toSpec(PlanKind.APPLY, desired.apply(stored.resource().map(TenantResource::spec)), stored);
+        return toSpec(PlanKind.APPLY, desired.apply(stored.resource().map(TenantResource::desiredSpec)), stored);
     }
 
     /** Checks the datastore if the tenant has withdrawn keys, and reads the tenant again if that has corrected it. */
@@ -50,14 +57,46 @@ record TenantPlanning(
 
     private ClusterPlan toSpec(PlanKind kind, TenantControlPlane submitted, StoredTenant stored) {
         return OpenAdoption.of(stored)
-                .map(open -> adopter.toApply(kind, submitted, open))
+                .map(open -> adopter.toApply(kind, withoutMove(submitted), open))
                 .orElseGet(() -> {
-                    TenantControlPlane spec = editedSpec(kind, stored)
-                            .map(written -> resolver.resolveEdited(written, submitted, stored))
-                            .orElseGet(() -> resolver.resolve(submitted, stored));
-                    return provisioner.plan(kind, spec, stored, requested(kind, spec, stored));
+                    TenantControlPlane spec = resolve(kind, submitted, stored);
+                    RequestedChanges others = requested(kind, spec, stored);
+                    return provisioner.plan(
+                            kind, spec, stored, others.withMove(move.pending(kind, spec, stored, others)));
                 });
     }
+
+    private TenantControlPlane resolve(PlanKind kind, TenantControlPlane submitted, StoredTenant stored) {
+        return editedSpec(kind, stored)
+                .map(written -> resolver.resolveEdited(written, submitted, stored))
+                .orElseGet(() -> resolver.resolve(submitted, stored));
+    }
+
+    /** Kamaji needs its datastore for a hand-back. */
+    private static TenantControlPlane withoutMove(TenantControlPlane adopted) {
+        adopted.dataStore().moveFrom().ifPresent(source -> {
+            throw new InvalidSpecException(Problem.of(
+                    "MoveDuringAdoption",
+                    "spec.dataStore.moveFrom",
+                    source,
+                    "set spec.dataStore back, and confirm the adoption from Kamaji first"));
+        });
+        return adopted;
+    }
+
+    /** Plans a reconcile of the stored spec that has {@code instead} in place of its move. */
+    ClusterPlan toStay(StoredTenant stored, DataMove instead) {
+        TenantControlPlane spec = resolve(
+                PlanKind.RECONCILE,
+                stored.resource().orElseGet(resource::require).desiredSpec(),
+                stored);
+        return provisioner.plan(
+                PlanKind.RECONCILE,
+                spec,
+                stored,
+                requested(PlanKind.RECONCILE, spec, stored).withMove(instead));
+    }
+
     /** Returns the custom resource's spec without the assigned values, if a reconcile has yet to apply that spec. */
     private Optional<TenantControlPlane> editedSpec(PlanKind kind, StoredTenant stored) {
         return stored.resource()
@@ -75,7 +114,7 @@ record TenantPlanning(
      */
     private RequestedChanges requested(PlanKind kind, TenantControlPlane spec, StoredTenant stored) {
         return (kind == PlanKind.APPLY ? RequestedChanges.NONE : rotation.pending(stored))
-                .withUpgrade(upgrade.pending(kind, spec, stored));
+                .withUpgrade(upgrade.pending(kind, stored.located(spec), stored));
     }
 
     ClusterPlan toReconcile(StoredTenant stored) {
@@ -85,11 +124,13 @@ record TenantPlanning(
             resource.useWrittenSpec();
             return toReconcile(reader.read());
         }
+        boolean deleting = tenant.object().isDeleting();
         return OpenAdoption.of(stored)
-                .map(adopter::toReconcile)
-                .orElseGet(() -> tenant.object().isDeleting()
-                        ? toDelete()
-                        : toSpec(PlanKind.RECONCILE, tenant.spec(), inspected(stored)));
+                .map(open -> open.stage() == AdoptionStage.ADOPTED && !deleting
+                        ? toSpec(PlanKind.RECONCILE, tenant.desiredSpec(), stored)
+                        : adopter.toReconcile(open))
+                .orElseGet(() ->
+                        deleting ? toDelete() : toSpec(PlanKind.RECONCILE, tenant.desiredSpec(), inspected(stored)));
     }
     /** Returns the plan that a reconcile would execute if the key rotation {@code state} were started. */
     Plan withRotation(StoredTenant stored, RotationState state) {
@@ -114,7 +155,9 @@ record TenantPlanning(
                         .allMatch(open -> open.stage() == AdoptionStage.ADOPTED
                                 && open.lacksKeys().isEmpty()))
                 .map(tenant -> provisioner.planAccepted(
-                        tenant.spec(), stored, adjust.apply(requested(PlanKind.RECONCILE, tenant.spec(), stored))))
+                        tenant.desiredSpec(),
+                        stored,
+                        adjust.apply(requested(PlanKind.RECONCILE, tenant.spec(), stored))))
                 .filter(planned -> planned.plan().obstacles().isEmpty())
                 .filter(planned -> planned.plan().steps().stream()
                         .anyMatch(step -> !step.id().equals(StepIds.AWAIT_ROLLOUT)
@@ -122,7 +165,9 @@ record TenantPlanning(
     }
 
     private boolean isSafeFallback(TenantResource lastAccepted, StoredTenant stored) {
-        return !stored.hasMoreMembers(lastAccepted.spec()) && !dropsEncryption(lastAccepted);
+        TenantControlPlane spec = lastAccepted.spec();
+        boolean dropsMembers = spec.dataStore().name().isEmpty() && stored.hasMoreMembers(spec);
+        return DataLocation.isInSpec(lastAccepted.object()) && !dropsMembers && !dropsEncryption(lastAccepted);
     }
 
     /**
@@ -144,9 +189,11 @@ record TenantPlanning(
                         .anyMatch(name -> data.resources().contains(name) && !kept.contains(name));
     }
 
-    /** Returns the plan that rolls an upgrade back, if one of its replicas has failed during this plan. */
-    Optional<ClusterPlan> toRollBack(Plan failed) {
-        return upgrade.planner().needsRollback(failed) ? Optional.of(toReconcile(reader.read())) : Optional.empty();
+    /** Returns the plan that rolls an upgrade or a move back, if this plan has failed in the middle of one. */
+    Optional<ClusterPlan> toRollBack(Plan failed, HcpException failure) {
+        return upgrade.planner().needsRollback(failed)
+                ? Optional.of(toReconcile(reader.read()))
+                : move.afterFailure(failed, failure, resource::read).map(report -> toStay(reader.read(), report));
     }
 
     ClusterPlan toDelete() {

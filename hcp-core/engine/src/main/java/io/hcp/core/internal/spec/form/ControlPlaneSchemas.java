@@ -300,10 +300,17 @@ final class ControlPlaneSchemas {
             List.of(
                     Field.immutableEvenIfUnset(Field.optional(
                             "name",
-                            "Name of a shared DataStore in the same namespace. If unset, the tenant gets a dedicated etcd. Cannot be changed.",
+                            "Name of a shared DataStore in the same namespace. If unset, the tenant gets a dedicated etcd. Can be changed only together with moveFrom.",
                             Codecs.text(Schema.label(40)),
                             DataStoreProfile::name,
                             (b, name) -> b.name(name))),
+                    Field.optional(
+                            "moveFrom",
+                            "Datastore that has the tenant's data: the name of a DataStore, or DedicatedEtcd. Setting it permits a change of name, which moves the data. Removing it after the move deletes the former copy.",
+                            Codecs.text(Schema.text(
+                                    "(?:" + DataStoreProfile.DEDICATED_ETCD + "|" + Schema.LABEL + ")", 40)),
+                            DataStoreProfile::moveFrom,
+                            (b, source) -> b.moveFrom(source)),
                     Field.optional(
                             "quota",
                             "Storage quota, at least 16Mi. A tenant over its quota cannot create objects. Defaults to no quota.",

@@ -5,6 +5,7 @@ import io.hcp.api.model.Quantity;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.spec.form.Documents;
+import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import java.util.Optional;
  * @see <a href="https://etcd.io/docs/v3.6/tuning/">etcd: tuning</a>
  */
 public final class DataStoreRules {
-    public static final List<Rule> ALL = List.of(DataStoreRules::sizes, DataStoreRules::times, DataStoreRules::shared);
+    public static final List<Rule> ALL =
+            List.of(DataStoreRules::sizes, DataStoreRules::times, DataStoreRules::shared, MoveRules::source);
 
     private static final String PATH = "spec.dataStore.etcd.";
     private static final Quantity LEAST_SHARE = Quantity.parse("16Mi");
@@ -85,7 +87,8 @@ public final class DataStoreRules {
         tenant.dataStore().name().ifPresent(name -> {
             SharedStoreRules.name("spec.dataStore.name", name, problems);
             Documents.values(tenant).forEach((path, value) -> {
-                if (path.startsWith(PATH) || path.startsWith("spec.pki.authorities.etcd.")) {
+                boolean leavesOwnEtcd = Stores.hasOwnEtcd(tenant.dataStore());
+                if (!leavesOwnEtcd && (path.startsWith(PATH) || path.startsWith("spec.pki.authorities.etcd."))) {
                     problems.add(
                             "DataStoreShared",
                             path,

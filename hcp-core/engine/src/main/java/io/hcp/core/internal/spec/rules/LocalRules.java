@@ -35,6 +35,7 @@ public final class LocalRules {
                     + "|controlPlane\\.(additional|deployment|\\w+\\.volumeMounts)"
                     + "|(controlPlane\\.\\w+|dataStore\\.etcd)\\.resources\\."
                     + "|dataStore\\.etcd\\.(storage|pods)\\."
+                    + "|dataStore\\.moveFrom"
                     + "|addons\\.manifests"
                     + "|lifecycle\\.(allowMultiMinorUpgrade|ignoreKubeletSkew)"
                     + "|addons\\.konnectivity\\.(address|hostname|sharesService|serviceAnnotations)"

@@ -21,7 +21,9 @@ import io.hcp.core.internal.cluster.state.TenantRenderer;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.pki.Authority;
+import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.Credential;
+import io.hcp.pki.PkiPolicy;
 import io.hcp.pki.TenantPki;
 import java.time.Clock;
 import java.time.Duration;
@@ -72,6 +74,26 @@ public record CaSteps(
         certificates.putCreated(new TenantSecrets(names, secrets), fresh);
         return created;
     }
+    /** Gives a tenant of a shared datastore the CA for a dedicated etcd, unless it still has one. */
+    public void addEtcdCa(Lease lease, TenantControlPlane tenant) {
+        String name = names.authority(Authority.ETCD);
+        if (!cache.readSecrets().secrets().containsKey(name)) {
+            PkiPolicy policy = CertificateConfig.policy(tenant);
+            Credential ca = CertificateAuthority.create(
+                            Authority.ETCD.commonName(),
+                            policy.algorithm(),
+                            policy.authorityValidity(),
+                            clock.require())
+                    .credential();
+            cache.createIfAbsent(
+                    lease, Models.tree(renderer.secrets().authority(name, ca.certificatePem(), ca.keyPem())));
+        }
+        // The loss of that Secret must be noticed from now on.
+        cache.caSecret()
+                .filter(secret -> secret.annotation(TenantSecrets.SHARED_STORE).isPresent())
+                .ifPresent(secret -> cache.update(lease, secret.withAnnotation(TenantSecrets.SHARED_STORE, null)));
+    }
+
     /**
      * Creates the Secrets of the CAs and the service account key from key files that come from a snapshot or from
      * Kamaji.

@@ -71,7 +71,7 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
 
     @Override
     public TenantControlPlane spec() {
-        return new TenantResource(require()).spec();
+        return new TenantResource(require()).desiredSpec();
     }
 
     @Override

@@ -33,8 +33,8 @@ public record ClusterDirectory(UnderCluster cluster) implements TenantDirectory 
     @Override
     public List<TenantControlPlane> specs(LabelSelector selector) {
         return list(selector)
-                .flatMap(
-                        object -> TenantDirectory.intact(() -> Optional.of(new TenantResource(object).spec())).stream())
+                .flatMap(object ->
+                        TenantDirectory.intact(() -> Optional.of(new TenantResource(object).desiredSpec())).stream())
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UserMetadata;
@@ -15,6 +16,8 @@ import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.core.internal.spec.UpdatedSpec;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.core.internal.spec.rules.ClusterRules;
+import io.hcp.core.internal.spec.rules.MoveRules;
+import io.hcp.core.internal.spec.value.Stores;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +40,7 @@ final class SubmittedSpecs {
 
     /** Returns the object with the changed fields. Other fields keep their notation, and defaults stay unset. */
     static ClusterObject update(ClusterObject object, UnaryOperator<TenantControlPlane> change) {
-        TenantControlPlane stored = new TenantResource(object).spec();
+        TenantControlPlane stored = new TenantResource(object).desiredSpec();
         TenantControlPlane changed = change.apply(stored);
         TenantControlPlane desired = UpdatedSpec.adjust(stored, changed);
         if (!desired.equals(stored)) {
@@ -60,6 +63,10 @@ final class SubmittedSpecs {
                                 .map(spec ->
                                         new AcceptedSpec(spec, tenant.record().renderRevision()))
                                 .toList());
+        String location = DataLocation.of(object).store();
+        if (accepted.isPresent()) {
+            MoveRules.requireLocation(resolved, location, DataLocation.isTracked(object));
+        }
         // The accepted spec may name a version that never ran, and going back from that version is allowed.
         accepted.map(spec -> RunningVersion.of(tenant)
                         .map(spec::withKubernetesVersion)
@@ -67,7 +74,7 @@ final class SubmittedSpecs {
                 .map(spec -> desired.kubernetesVersion().equals(stored.kubernetesVersion())
                         ? spec.withKubernetesVersion(desired.kubernetesVersion())
                         : spec)
-                .ifPresent(spec -> SpecValidator.checkChange(spec, resolved));
+                .ifPresent(spec -> SpecValidator.checkChange(spec, Stores.at(resolved, location)));
     }
 
     private static Map<?, ?> tree(TenantControlPlane spec) {

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.plan.Drift;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.RestoreProgress;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -27,6 +28,7 @@ import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.snapshot.TenantKeys;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.Stores;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -129,7 +131,7 @@ public record DataCheck(
                 || checkable().isEmpty()) {
             return;
         }
-        if (isReplicas && live.isEmpty()) {
+        if (isReplicas && live.isEmpty() && context.spec().dataStore().name().isEmpty()) {
             // Let the datastore answer before the first API server reads it.
             cache.get(Kind.STATEFUL_SET, cache.secrets().names().etcd())
                     .ifPresent(etcd -> watch.awaitEtcd(etcd, StatefulSetView::hasQuorum, watch.deadline()));
@@ -272,6 +274,26 @@ public record DataCheck(
         published.set(records.newest().map(DataRecord::counter));
     }
 
+    /**
+     * Throws if the data in another datastore has a later location than the tenant knows. That data is then no copy: the
+     * tenant has moved there, and all its objects come from an older backup.
+     *
+     * @param other the spec with that datastore
+     */
+    public void requireOutdated(TenantControlPlane other, DataLocation known) {
+        ifReachable(connections, other, copy -> copy.read(other.tenantId().orElseThrow()))
+                .flatMap(stored -> stored.flatMap(DataRecord::location))
+                .filter(location ->
+                        location.counter() > known.counter() && location.store().equals(Stores.of(other)))
+                .ifPresent(location -> {
+                    throw new HcpException(
+                            ErrorKind.BLOCKED,
+                            "%s has newer data of tenant \"%s\": the tenant's objects come from a backup from before it moved there"
+                                    .formatted(Stores.describe(location.store()), other.name()),
+                            "restore the TenantControlPlane and its Secrets from a later backup");
+                });
+    }
+
     /** Returns the record, unless the tenant has none yet or its data is being replaced. */
     private Optional<DataRecord> checkable() {
         return records.newest()
@@ -282,9 +304,15 @@ public record DataCheck(
     }
 
     private <T> Optional<T> ifReachable(EtcdConnections datastore, Function<DatastoreCopy, T> work) {
+        return resource.known()
+                .flatMap(TenantResource::recordIfIntact)
+                .flatMap(tenant -> ifReachable(datastore, tenant.spec(), work));
+    }
+
+    private static <T> Optional<T> ifReachable(
+            EtcdConnections datastore, TenantControlPlane spec, Function<DatastoreCopy, T> work) {
         try {
-            return Optional.of(
-                    datastore.queryKeys(resource.record().spec(), data -> work.apply(new DatastoreCopy(data))));
+            return Optional.of(datastore.queryKeys(spec, data -> work.apply(new DatastoreCopy(data))));
         } catch (HcpException e) {
             if (e.kind() == ErrorKind.CANCELLED) {
                 throw e;

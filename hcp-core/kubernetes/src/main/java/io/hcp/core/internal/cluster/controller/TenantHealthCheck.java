@@ -90,6 +90,7 @@ public record TenantHealthCheck(
                         OpenAdoption.condition(tenant),
                         status.condition(Condition.MANIFESTS_APPLIED),
                         status.condition(Condition.KEYS_ROTATED),
+                        status.condition(Condition.DATA_MOVED),
                         status.condition(Condition.SECRETS_ISOLATED),
                         status.condition(Condition.STORED_OBJECTS_ENCRYPTED),
                         status.condition(Condition.API_REACHABLE),

@@ -41,6 +41,13 @@ final class StatusSchema {
                         CollectionCodecs.list(Codecs.TEXT),
                         "UIDs of the PersistentVolumeClaims that hold the tenant's etcd data. A claim with any other UID has none of its data."));
         fields.put(
+                "dataStore",
+                Codecs.TEXT
+                        .schema()
+                        .with("maxLength", 63)
+                        .withDescription(
+                                "Datastore that has the tenant's data: the name of a DataStore, or DedicatedEtcd. Set once the tenant has been asked to move."));
+        fields.put(
                 "record",
                 field(
                         Codecs.TEXT,

@@ -1,9 +1,12 @@
 package io.hcp.core.internal.cluster.crd;
 
+import static io.hcp.api.model.DataStoreProfile.DEDICATED_ETCD;
+
 import io.hcp.core.internal.spec.codec.ImmutableField;
 import io.hcp.core.internal.spec.codec.Schema;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.core.internal.spec.rules.ChangeRules;
+import io.hcp.core.internal.spec.rules.MoveRules;
 
 /** The subset of {@link ChangeRules} that the API server can check, as CEL transition rules. */
 final class TransitionRules {
@@ -13,9 +16,11 @@ final class TransitionRules {
 
     /** Returns a copy of the schema with rules that reject forbidden changes. */
     static Schema add(Schema tenant) {
-        Schema limited = downgrade(tenant).at("spec", TransitionRules::minor);
+        Schema limited = move(downgrade(tenant)).at("spec", TransitionRules::minor);
         for (ImmutableField<?> field : TenantSchema.TENANT.immutableFields()) {
-            limited = keep(limited, field.path(), field.equality(), field.evenIfUnset(), REMEDY);
+            if (!field.path().equals(MoveRules.NAME)) {
+                limited = keep(limited, field.path(), field.equality(), field.evenIfUnset(), REMEDY);
+            }
         }
         return keep(
                 limited, ChangeRules.MEMBERS, "self >= oldSelf", false, ": etcd members can be added, but not removed");
@@ -25,8 +30,29 @@ final class TransitionRules {
         String field = path.substring("spec.".length());
         String value = ".?" + field.replace(".", ".?") + ".hasValue()";
         String presence = (evenIfUnset ? "oldSelf%1$s == self%1$s" : "!oldSelf%1$s || self%1$s").formatted(value);
+        // A tenant that has moved to a shared datastore drops the settings of its etcd.
+        String unless = field.startsWith("dataStore.etcd.")
+                ? " || (self.?dataStore.?name.hasValue() && self.?dataStore.?moveFrom.orValue('') != '" + DEDICATED_ETCD
+                        + "')"
+                : "";
         return tenant.at(path, schema -> schema.rule(rule, "keep the current value" + remedy))
-                .at("spec", spec -> spec.rule(presence, "leave " + field + " unchanged" + remedy));
+                .at("spec", spec -> spec.rule(presence + unless, "leave " + field + " unchanged" + remedy));
+    }
+
+    /**
+     * Adds the rule that the spec always names the datastore that has the data. Until the status names that datastore,
+     * no move has begun.
+     */
+    private static Schema move(Schema tenant) {
+        String name = ".spec.?dataStore.?name.orValue('" + DEDICATED_ETCD + "')";
+        String source = ".spec.?dataStore.?moveFrom";
+        String location = "oldSelf.?status.?dataStore.orValue(oldSelf%s.orValue(oldSelf%s))".formatted(source, name);
+        // "a in [b]" stands for "a == b", whose cost the API server cannot estimate for two results of orValue.
+        return tenant.rule(
+                ("(self%1$s in [oldSelf%1$s] && self%2$s.orValue('') in [oldSelf%2$s.orValue('')]) || self%2$s.orValue('') in [%3$s]"
+                                + " || (self%1$s in [%3$s] && (!self%2$s.hasValue() || oldSelf.?status.?dataStore.hasValue()))")
+                        .formatted(name, source, location),
+                "dataStore.name is immutable unless dataStore.moveFrom names the datastore that has the tenant's data, or DedicatedEtcd; remove moveFrom only after the move");
     }
 
     private static Schema minor(Schema spec) {

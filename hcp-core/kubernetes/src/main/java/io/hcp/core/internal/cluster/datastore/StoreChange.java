@@ -64,8 +64,9 @@ record StoreChange(
         if (!left.isEmpty()) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
-                    "the datastore is used by %s, whose specs cannot be parsed".formatted(left),
-                    "correct their specs, or use the version of this library that wrote them");
+                    "the datastore is used by %s, whose specs cannot be parsed or whose moves are not confirmed"
+                            .formatted(left),
+                    "correct their specs, use the version of this library that wrote them, or confirm or cancel their moves");
         }
         before.map(found -> objects.replace(lease, found.freed())).ifPresent(free -> {
             cluster().objects().deleteUnchanged(lease, free);

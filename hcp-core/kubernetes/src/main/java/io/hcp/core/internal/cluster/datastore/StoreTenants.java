@@ -155,6 +155,28 @@ public record StoreTenants(ClusterDataStores stores, StoreObjects objects, Provi
         }
     }
 
+    /**
+     * Deletes the copy of a tenant's data that a move has left in a datastore. Does nothing if that DataStore is gone.
+     *
+     * @param copy the spec with that datastore
+     */
+    public String wipeCopy(TenantControlPlane copy) {
+        return partOfCopy(copy).map(StorePart::wipe).orElse("the datastore is gone");
+    }
+
+    /** Like {@link #wipeCopy}, but only revokes the tenant's access. */
+    public String excludeCopy(TenantControlPlane copy) {
+        return partOfCopy(copy).map(StorePart::exclude).orElse("the datastore is gone");
+    }
+
+    private Optional<StorePart> partOfCopy(TenantControlPlane copy) {
+        return copy.dataStore()
+                .name()
+                .flatMap(objects::find)
+                .filter(found -> found.other(copy).isEmpty() && isReachable(found, copy))
+                .map(found -> StorePart.of(stores, found.spec(), copy));
+    }
+
     /** Throws unless the tenant already uses the datastore or may start using it. */
     private static DataStoreResource withRoom(DataStoreResource found, TenantControlPlane tenant) {
         found.other(tenant).ifPresent(other -> {

@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.NodeRepairs;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.TenantContent;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
@@ -23,7 +24,7 @@ import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.Irreversible;
 import io.hcp.core.internal.plan.StepReasons;
 import io.hcp.core.internal.plan.StoreState;
-import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.List;
 import java.util.Map;
@@ -44,10 +45,13 @@ public record DeletionPlanner(
         ObservedClusterTenant observed = observe(stored);
         return plan(
                 observed.record()
-                        .map(TenantRecord::spec)
+                        .map(record -> stored.withRequestedMove(record.spec()))
                         .orElseGet(() ->
                                 TenantResource.named(stored.secrets().names().tenant())),
-                observed);
+                observed,
+                stored.resource()
+                        .map(tenant -> DataLocation.of(tenant.object()).copies())
+                        .orElse(List.of()));
     }
     /**
      * Observes the tenant for a deletion. The usual checks for damaged or missing objects are skipped, because damage
@@ -80,13 +84,18 @@ public record DeletionPlanner(
     }
     /** Plans the deletion of a tenant that has already been observed. Makes no API calls. */
     public StepPlan<ClusterStep> plan(TenantControlPlane spec, ObservedClusterTenant observed) {
+        return plan(spec, observed, List.of());
+    }
+
+    private StepPlan<ClusterStep> plan(TenantControlPlane spec, ObservedClusterTenant observed, List<String> copies) {
         ClusterPlanBuilder plan = new ClusterPlanBuilder(spec, Optional.empty(), observed);
         boolean takesSnapshot = observed.leavesSnapshot();
         boolean retains = observed.retainsData();
         // With a final snapshot, stop the pods even if their workloads are gone. Pods may outlive their Deployment and
         // keep writing. And the snapshot step restarts a missing etcd, which must then be stopped too.
         boolean stopsReplicas = takesSnapshot || observed.hasAny(Kind.DEPLOYMENT);
-        boolean stopsEtcd = (takesSnapshot && spec.dataStore().name().isEmpty()) || observed.hasAny(Kind.STATEFUL_SET);
+        boolean stopsEtcd =
+                (takesSnapshot && plan.spec().dataStore().name().isEmpty()) || observed.hasAny(Kind.STATEFUL_SET);
         Optional<String> leaving = observed.store().map(StoreState::store).map(StepReasons::toLeave);
         plan.add(steps.mark().losing(Irreversible.DELETION), plan.reasons().toMarkDeleting());
         if (stopsReplicas) {
@@ -98,6 +107,9 @@ public record DeletionPlanner(
         if (stopsEtcd) {
             plan.add(steps.stopEtcd(), "the tenant is being deleted");
         }
+        copies.stream()
+                .filter(store -> !Stores.isDedicated(store))
+                .forEach(store -> plan.add(steps.releaseCopy(store), "a move has left it there"));
         if (retains) {
             plan.add(steps.exclude(), leaving);
             plan.add(

@@ -1,6 +1,8 @@
 package io.hcp.core.internal.cluster.deletion;
 
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
+import io.hcp.core.internal.cluster.datastore.StoreTenants;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -13,6 +15,7 @@ import io.hcp.core.internal.plan.Irreversible;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.sharing.StorePart;
+import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +113,24 @@ public record DeletionSteps(
                     return part(context).wipe();
                 })
                 .losing(Irreversible.STORED_OBJECTS);
+    }
+
+    /** Treats a copy that a move has left in a shared datastore like the tenant's data. */
+    ClusterStep releaseCopy(String store) {
+        return ClusterStep.of("release copy", Duration.ofSeconds(1), context -> {
+                    requirePolicy(context, resource.read());
+                    TenantControlPlane copy = Stores.at(context.plannedSpec(), store);
+                    StoreTenants tenants = stores.holding(context.lease()).tenants();
+                    boolean retains = context.isPlanned(StepTitles.RETAIN);
+                    String evidence = retains ? tenants.excludeCopy(copy) : tenants.wipeCopy(copy);
+                    if (retains) {
+                        tenants.leaveData(context.lease(), copy);
+                    } else {
+                        tenants.leave(context.lease(), copy);
+                    }
+                    return evidence;
+                })
+                .qualified(store);
     }
 
     private StorePart part(StepContext context) {

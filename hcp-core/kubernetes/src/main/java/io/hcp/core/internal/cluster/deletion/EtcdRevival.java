@@ -9,8 +9,6 @@ import io.hcp.core.internal.cluster.etcd.EtcdStart;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
-import io.hcp.core.internal.cluster.render.ClientEndpoint;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
@@ -100,10 +98,7 @@ public record EtcdRevival(
         PodFiles files = certificates.files(cache.readSecrets(), tenant.spec());
         files.require(Authority.ETCD);
         context.apply(objects.controlPlane().serviceAccount());
-        files.issuing(files.outdated()).render(objects, new ClientEndpoint(tenant.spec()).url()).stream()
-                .filter(secret -> ObjectMetadata.ETCD.equals(
-                        secret.getMetadata().getLabels().get(ObjectMetadata.COMPONENT_LABEL)))
-                .forEach(context::apply);
+        files.issuing(files.outdated()).renderForMembers(objects).forEach(context::apply);
         objects.etcd().founders(neverServed).ifPresent(context::apply);
         context.apply(objects.services().etcd());
         return context.apply(new StatefulSetBuilder(objects.etcd().statefulSet())

@@ -6,6 +6,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.rollout.Backoff;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -34,7 +35,7 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
      * Deletes the PodDisruptionBudgets. Call this before deleting their workloads, or the under cluster warns about
      * budgets without a workload.
      */
-    void deleteBudgets(Lease lease, Map<String, String> moreLabels) {
+    public void deleteBudgets(Lease lease, Map<String, String> moreLabels) {
         cache.deleteAll(lease, Kind.DISRUPTION_BUDGET, moreLabels);
     }
     /**
@@ -44,7 +45,7 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
      * @param waits whether to wait for the pods to end; false if {@link #killMembers} runs next, which waits for all
      *     pods
      */
-    String stopReplicas(Lease lease, boolean waits) {
+    public String stopReplicas(Lease lease, boolean waits) {
         boolean kills = OptionalRequest.orElse(false, () -> {
             objects.orphanAll(lease, Kind.REPLICA_SET, names.labels());
             return true;
@@ -74,6 +75,19 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
         cache.deleteAll(lease, Kind.STATEFUL_SET, Map.of());
         awaitAll(lease);
     }
+    /** Stops etcd gracefully, and leaves the control plane pods running. */
+    public void stopOnlyMembers(Lease lease) {
+        deleteBudgets(lease, Map.of(ObjectMetadata.COMPONENT_LABEL, ObjectMetadata.ETCD));
+        cache.deleteAll(lease, Kind.STATEFUL_SET, Map.of());
+        for (List<ClusterObject> left = members(); !left.isEmpty(); left = members()) {
+            awaitEnd(lease, left);
+        }
+    }
+
+    private List<ClusterObject> members() {
+        return pods().stream().filter(pod -> new PodView(pod).isMember()).toList();
+    }
+
     /**
      * Kills the etcd pods that {@link #stopReplicas} has put into the cache, and waits until all of the tenant's pods
      * are gone.

@@ -10,6 +10,8 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.CertificateInventory;
 import io.hcp.core.internal.blueprint.ComponentBlueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.render.ClientEndpoint;
+import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.SecretObjects;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantObjects;
@@ -119,6 +121,14 @@ public record PodFiles(
             files.put(PkiPaths.key(leaf.path()), credential.keyPem());
         }
         return secrets(objects, files, kubeconfig(server));
+    }
+
+    /** Renders only the Secrets that the etcd members mount. */
+    public List<Secret> renderForMembers(TenantObjects objects) {
+        return render(objects, new ClientEndpoint(tenant).url()).stream()
+                .filter(secret -> ObjectMetadata.ETCD.equals(
+                        secret.getMetadata().getLabels().get(ObjectMetadata.COMPONENT_LABEL)))
+                .toList();
     }
 
     private List<Secret> secrets(TenantObjects objects, Map<String, String> files, String kubeconfig) {

@@ -39,7 +39,12 @@ public record Provisioner(
     }
 
     private ClusterPlan plan(
-            PlanKind kind, TenantControlPlane spec, StoredTenant stored, RequestedChanges requested, boolean isChange) {
+            PlanKind kind,
+            TenantControlPlane resolved,
+            StoredTenant stored,
+            RequestedChanges requested,
+            boolean isChange) {
+        TenantControlPlane spec = stored.located(resolved);
         long changesSeen = changes.count();
         data.require(spec, stored.secrets());
         if (isChange) {
@@ -59,7 +64,8 @@ public record Provisioner(
         }
         Optional<DesiredObjects> desired =
                 observer.render(stored, running, isChange && requested.upgrade().isEmpty());
-        ClusterPlanBuilder plan = new ClusterPlanBuilder(spec, desired, observer.withAdmission(observed, desired));
+        ClusterPlanBuilder plan = new ClusterPlanBuilder(resolved, desired, observer.withAdmission(observed, desired));
+        plan.setStoredDataStore(stored.requestedDataStore());
         StepPlan<ClusterStep> steps = planner.plan(kind, plan, requested);
         if (steps.plan().obstacles().isEmpty()) {
             DataRecords.requireNoOrphanedRecord(stored.secrets(), spec, record -> true);

@@ -50,6 +50,9 @@ public record ProvisioningPlanner(
             new ProvisioningBlockers(plan).changeWithExpiredCa().ifPresent(blockers::add);
         }
         requested.upgrade().ifPresent(change -> blockers.addAll(change.blockers()));
+        if (blockers.isEmpty()) {
+            blockers.addAll(requested.move().addTo(plan));
+        }
         return plan.build(kind, blockers);
     }
 

@@ -1,17 +1,19 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The key rotation and the change of the Kubernetes version that are pending for a tenant. Each adds its own
+ * The key rotation, the change of the Kubernetes version and the move of the data that are pending for a tenant. Each adds its own
  * steps to the plan.
  *
  * @param position where the steps of the rotation go
  */
 public record RequestedChanges(
-        Consumer<ClusterPlanBuilder> rotation, Position position, Optional<VersionChange> upgrade) {
+        Consumer<ClusterPlanBuilder> rotation, Position position, Optional<VersionChange> upgrade, DataMove move) {
     public static final RequestedChanges NONE = new RequestedChanges(plan -> {}, Position.LAST, Optional.empty());
 
     /** The position of a rotation's steps in the plan. */
@@ -23,7 +25,23 @@ public record RequestedChanges(
         ALONE
     }
 
+    /** A move to another datastore, or the deletion of the copies that one has left. */
+    public interface DataMove {
+        DataMove NONE = plan -> List.of();
+
+        /** Adds the steps, which come after all others. Returns the failed preconditions. */
+        List<Obstacle> addTo(ClusterPlanBuilder plan);
+    }
+
+    public RequestedChanges(Consumer<ClusterPlanBuilder> rotation, Position position, Optional<VersionChange> upgrade) {
+        this(rotation, position, upgrade, DataMove.NONE);
+    }
+
+    public RequestedChanges withMove(DataMove change) {
+        return new RequestedChanges(rotation, position, upgrade, change);
+    }
+
     public RequestedChanges withUpgrade(Optional<VersionChange> change) {
-        return new RequestedChanges(rotation, position, change);
+        return new RequestedChanges(rotation, position, change, move);
     }
 }

@@ -1,11 +1,13 @@
 package io.hcp.core.internal.cluster.provisioning;
 
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.endpoint.ChosenNames;
 import io.hcp.core.internal.cluster.endpoint.EgressChoice;
 import io.hcp.core.internal.cluster.endpoint.ServiceState;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.AcceptedSpecs;
@@ -22,6 +24,8 @@ import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.rules.ClusterRules;
 import io.hcp.core.internal.spec.rules.EncryptionRules;
+import io.hcp.core.internal.spec.rules.MoveRules;
+import io.hcp.core.internal.spec.value.Stores;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -41,7 +45,14 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
      */
     public TenantControlPlane resolve(
             TenantControlPlane submitted, StoredTenant stored, Optional<Restoration> restoration) {
-        return resolve(new Input(submitted, submitted, stored.before(submitted)), stored, restoration);
+        return resolve(
+                new Input(
+                        submitted,
+                        submitted,
+                        stored.before(submitted)
+                                .map(record -> record.withSpec(stored.withRequestedMove(record.spec())))),
+                stored,
+                restoration);
     }
 
     /**
@@ -53,8 +64,9 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
     public TenantControlPlane resolveEdited(
             TenantControlPlane written, TenantControlPlane merged, StoredTenant stored) {
         TenantControlPlane updated = new DependentDefaults(written, stored.lastAccepted()).update(merged);
-        Optional<TenantRecord> base =
-                stored.before(merged).map(record -> updated.equals(merged) ? record : record.withSpec(updated));
+        Optional<TenantRecord> base = stored.before(merged)
+                .map(record ->
+                        record.withSpec(updated.equals(merged) ? stored.withRequestedMove(record.spec()) : updated));
         return resolve(new Input(written, updated, base), stored, Optional.empty());
     }
 
@@ -98,7 +110,13 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
     }
 
     private static void checkChange(
-            TenantRecord before, TenantControlPlane resolved, StoredTenant stored, Optional<Restoration> restoration) {
+            TenantRecord before, TenantControlPlane desired, StoredTenant stored, Optional<Restoration> restoration) {
+        String location = Stores.of(before.spec());
+        MoveRules.requireLocation(
+                desired,
+                location,
+                stored.resource().stream().allMatch(tenant -> DataLocation.isTracked(tenant.object())));
+        TenantControlPlane resolved = Stores.at(desired, location);
         // A restore replaces the data, so the version that wrote the current data does not matter.
         UnaryOperator<TenantControlPlane> from =
                 spec -> restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec;
@@ -110,11 +128,19 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                 from.apply(withDefaults(before.spec()).withKubernetesVersion(open.reached())), resolved));
         stored.resource()
                 .flatMap(TenantResource::chosenSpec)
-                .ifPresent(chosen -> SpecValidator.checkChange(
-                        chosen.withKubernetesVersion(resolved.kubernetesVersion()), resolved));
+                .ifPresent(chosen -> checkChosen(chosen, desired, location));
         if (restoration.isEmpty() && resolved.addons().coreDns()) {
             SpecValidator.checkAddonChange(stored.lastAccepted().orElse(before.spec()), resolved);
         }
+    }
+
+    /** The volumes that were chosen for a dedicated etcd also apply to a move back into it. */
+    private static void checkChosen(TenantControlPlane chosen, TenantControlPlane desired, String location) {
+        boolean keepsEtcd = Stores.hasOwnEtcd(desired.dataStore())
+                && chosen.dataStore().etcd().storage().size().isPresent();
+        String store = keepsEtcd ? DataStoreProfile.DEDICATED_ETCD : location;
+        SpecValidator.checkChange(
+                Stores.at(chosen, store).withKubernetesVersion(desired.kubernetesVersion()), Stores.at(desired, store));
     }
 
     /**

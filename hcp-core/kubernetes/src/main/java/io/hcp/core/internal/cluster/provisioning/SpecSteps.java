@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.provisioning;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.PerformanceProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
@@ -11,6 +12,7 @@ import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UserMetadata;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
@@ -49,7 +51,7 @@ public record SpecSteps(
             "\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy|authorization|ipFamilies|allocateNodeCidrs|(coreDNS|kubeProxy|metricsServer)\\.tolerations|addons\\.imagePullSecrets)\\b");
 
     void plan(ClusterPlanBuilder plan) {
-        plan.add(record(), reasonToRecord(plan));
+        plan.add(record(plan.storedSpec().map(TenantControlPlane::dataStore)), reasonToRecord(plan));
         plan.add(adoptRevision(), reasonToAdoptRevision(plan));
     }
 
@@ -60,6 +62,7 @@ public record SpecSteps(
         }
         return plan.reasons()
                 .toRecord()
+                .or(() -> Optional.of("the spec changed").filter(any -> plan.changesDataStore()))
                 .or(() -> observed.whole() ? Optional.empty() : Optional.of("the tenant's stored state is incomplete"));
     }
 
@@ -81,8 +84,10 @@ public record SpecSteps(
      *
      * <p>The order matters. A tenant that is recreated from kept data gets the finalizer before the annotation that
      * marks the kept data is removed. A new tenant gets the finalizer only after its tenant ID is stored.
+     *
+     * @param before {@code dataStore} of the stored spec when the plan was made
      */
-    public ClusterStep record() {
+    private ClusterStep record(Optional<DataStoreProfile> before) {
         AtomicBoolean attempted = new AtomicBoolean();
         return ClusterStep.of(StepTitles.RECORD, Duration.ofMillis(100), context -> {
             boolean isRetry = attempted.getAndSet(true);
@@ -95,13 +100,16 @@ public record SpecSteps(
                     throw context.changedMeanwhile(); // The tenant was deleted after the plan was made.
                 }
                 cache.createTenant(
-                        lease, firstRecord(context.plannedSpec(), context.plan().from()));
+                        lease,
+                        firstRecord(context.plannedSpec(), context.plan().from()),
+                        context.desiredSpec().dataStore());
             } else {
                 resource.edit(lease, object -> {
                     if (!isRetry) {
                         requireUnchanged(context, object);
                     }
-                    return updated(context, object);
+                    requireSameMove(context, object, before);
+                    return DataLocation.withRequest(updated(context, object), context.desiredSpec());
                 });
             }
             requireStored(context.plannedSpec());
@@ -141,13 +149,24 @@ public record SpecSteps(
      * updates that increment one value would otherwise both succeed with the same result.
      */
     private void requireUnchanged(StepContext context, ClusterObject object) {
-        TenantControlPlane stored = new TenantResource(object).spec();
+        TenantControlPlane stored =
+                new TenantResource(object).record(cache.caSecret()).spec();
         if (context.plan().plan().kind() == PlanKind.APPLY
                 && retentionNote().isEmpty()
                 && context.plan()
                         .from()
                         .filter(from -> !from.spec().equals(stored))
                         .isPresent()) {
+            throw context.changedMeanwhile();
+        }
+    }
+
+    /** Throws if another client has requested, cancelled or confirmed a move since the plan was made. */
+    private static void requireSameMove(StepContext context, ClusterObject object, Optional<DataStoreProfile> before) {
+        DataStoreProfile stored = new TenantResource(object).desiredSpec().dataStore();
+        if (DataLocation.isTracked(object)
+                && !before.equals(Optional.of(stored))
+                && !context.desiredSpec().dataStore().equals(stored)) {
             throw context.changedMeanwhile();
         }
     }

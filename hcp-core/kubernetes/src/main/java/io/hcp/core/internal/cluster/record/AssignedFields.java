@@ -4,10 +4,12 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.spec.ClusterDefaults;
 import io.hcp.core.internal.spec.DependentDefaults;
 import io.hcp.core.internal.spec.form.TenantSchema;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.yaml.JsonText;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -56,7 +58,20 @@ public final class AssignedFields {
      * if the tenant stores all fields in its spec.
      */
     public static Optional<String> text(ClusterObject object) {
-        return object.annotation(ANNOTATION).or(() -> object.text("status", STATUS_FIELD));
+        return object.annotation(ANNOTATION)
+                .or(() -> object.text("status", STATUS_FIELD))
+                .map(text -> withoutFormerEtcd(text, object));
+    }
+
+    /** The defaults of a dedicated etcd are invalid once the tenant has left it, and must not apply to a later one. */
+    private static String withoutFormerEtcd(String text, ClusterObject object) {
+        boolean hasOwnEtcd = Stores.isDedicated(DataLocation.desired(object))
+                || DataLocation.source(object).filter(Stores::isDedicated).isPresent();
+        return hasOwnEtcd || !text.contains("\"dataStore\"")
+                ? text
+                : JsonText.write(new ClusterObject(Kind.TENANT, Models.read(text))
+                        .with(null, "dataStore")
+                        .tree());
     }
 
     /** Returns the stored object with the assigned fields added to its spec. Values in the spec take precedence. */

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * @param lastRestore whether a restore is unfinished, and when the last one completed
  * @param encrypting the resources that the API servers have begun to encrypt, which they do one rollout after they get
  *     the key for them
+ * @param location the datastore that has the data; empty unless the tenant was asked to move
  */
 public record DataRecord(
         String tenantId,
@@ -35,7 +36,8 @@ public record DataRecord(
         Optional<KubernetesVersion> version,
         Map<String, String> restores,
         RestoreProgress lastRestore,
-        List<String> encrypting) {
+        List<String> encrypting,
+        Optional<DataLocation> location) {
     /** The annotation of the cluster CA's Secret that stores the record. That Secret lives as long as the data. */
     public static final String ANNOTATION = "hcp.io/data-record";
 
@@ -67,7 +69,8 @@ public record DataRecord(
                 Optional.empty(),
                 Map.of(),
                 RestoreProgress.NONE,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     /** Reads the record from a Secret's annotation. Returns empty if it is missing or damaged. */
@@ -129,12 +132,21 @@ public record DataRecord(
 
     public DataRecord withCounter(long changed) {
         return new DataRecord(
-                tenantId, changed, encryption, fingerprints, keys, version, restores, lastRestore, encrypting);
+                tenantId,
+                changed,
+                encryption,
+                fingerprints,
+                keys,
+                version,
+                restores,
+                lastRestore,
+                encrypting,
+                location);
     }
 
     public DataRecord withEncryption(EncryptionState changed) {
         return new DataRecord(
-                tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore, encrypting);
+                tenantId, counter, changed, fingerprints, keys, version, restores, lastRestore, encrypting, location);
     }
 
     /** Returns a copy with a fingerprint for each listed key. A known fingerprint is never replaced. */
@@ -145,12 +157,22 @@ public record DataRecord(
                     .or(() -> fingerprint.apply(key))
                     .ifPresent(value -> listed.put(key, value));
         }
-        return new DataRecord(tenantId, counter, encryption, listed, keys, version, restores, lastRestore, encrypting);
+        return new DataRecord(
+                tenantId, counter, encryption, listed, keys, version, restores, lastRestore, encrypting, location);
     }
 
     public DataRecord withKeys(KeyProgress changed) {
         return new DataRecord(
-                tenantId, counter, encryption, fingerprints, changed, version, restores, lastRestore, encrypting);
+                tenantId,
+                counter,
+                encryption,
+                fingerprints,
+                changed,
+                version,
+                restores,
+                lastRestore,
+                encrypting,
+                location);
     }
 
     public DataRecord withVersion(KubernetesVersion changed) {
@@ -163,24 +185,31 @@ public record DataRecord(
                 Optional.of(changed),
                 restores,
                 lastRestore,
-                encrypting);
+                encrypting,
+                location);
     }
 
     /** Returns a copy that also lists these completed restores. */
     public DataRecord withRestores(Map<String, String> more) {
         Map<String, String> all = new TreeMap<>(more);
         all.putAll(restores);
-        return new DataRecord(tenantId, counter, encryption, fingerprints, keys, version, all, lastRestore, encrypting);
+        return new DataRecord(
+                tenantId, counter, encryption, fingerprints, keys, version, all, lastRestore, encrypting, location);
     }
 
     public DataRecord withLastRestore(RestoreProgress changed) {
         return new DataRecord(
-                tenantId, counter, encryption, fingerprints, keys, version, restores, changed, encrypting);
+                tenantId, counter, encryption, fingerprints, keys, version, restores, changed, encrypting, location);
     }
 
     public DataRecord withEncrypting(List<String> changed) {
         return new DataRecord(
-                tenantId, counter, encryption, fingerprints, keys, version, restores, lastRestore, changed);
+                tenantId, counter, encryption, fingerprints, keys, version, restores, lastRestore, changed, location);
+    }
+
+    public DataRecord withLocation(Optional<DataLocation> changed) {
+        return new DataRecord(
+                tenantId, counter, encryption, fingerprints, keys, version, restores, lastRestore, encrypting, changed);
     }
 
     /** Returns the record as JSON. */

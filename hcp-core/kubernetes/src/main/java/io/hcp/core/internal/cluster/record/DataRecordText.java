@@ -37,6 +37,7 @@ public final class DataRecordText {
         tree.put("restores", new TreeMap<>(record.restores()));
         record.lastRestore().unfinished().ifPresent(snapshot -> tree.put("restoring", snapshot));
         record.lastRestore().completedAt().ifPresent(time -> tree.put("restoredAt", time.toString()));
+        record.location().ifPresent(location -> tree.put("location", location.tree()));
         return JsonText.write(tree);
     }
 
@@ -59,7 +60,8 @@ public final class DataRecordText {
                             tree.text("version").map(KubernetesVersion::parse),
                             texts(tree, "restores"),
                             new RestoreProgress(tree.text("restoring"), tree.instant("restoredAt")),
-                            tree.texts("encrypting")));
+                            tree.texts("encrypting"),
+                            DataLocation.read(new ClusterObject(Kind.SECRET, tree.object("location")))));
         } catch (InvalidSpecException e) {
             return Optional.empty();
         }

@@ -15,6 +15,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.form.Documents;
 import io.hcp.core.internal.spec.form.TenantSchema;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -86,8 +87,16 @@ public record TenantResource(ClusterObject object) {
     /** The status field with the uids of etcd's PersistentVolumeClaims. */
     private static final String VOLUMES = "volumes";
 
-    /** Returns the spec, including the values that the library assigned, such as the tenant id and the address. */
+    /**
+     * Returns the spec in effect, including the values that the library assigned, such as the tenant id and the address.
+     * It names the datastore that has the tenant's data, and describes no move.
+     */
     public TenantControlPlane spec() {
+        return Stores.at(desiredSpec(), DataLocation.of(object).store());
+    }
+
+    /** Like {@link #spec}, but with the {@code dataStore} that the user asks for. */
+    public TenantControlPlane desiredSpec() {
         return UserMetadata.addTo(SpecReader.read(TenantSchema.TENANT, AssignedFields.merge(object)), object);
     }
 
@@ -186,7 +195,14 @@ public record TenantResource(ClusterObject object) {
      * @param noted the cluster CA's Secret, whose annotations may hold the state of a deleted tenant
      */
     public TenantRecord record(Optional<ClusterObject> noted) {
-        return with(spec(), noted);
+        // A retained tenant returns where its data is, even if the new custom resource already asks to move it.
+        Optional<String> retainedAt = DataLocation.source(object)
+                .filter(any -> recordAnnotation().isEmpty()
+                        && DataLocation.stored(object).isEmpty())
+                .filter(source -> noted.flatMap(TenantResource::retained)
+                        .map(before -> Stores.of(before.spec()))
+                        .equals(Optional.of(source)));
+        return with(retainedAt.map(store -> Stores.at(desiredSpec(), store)).orElseGet(this::spec), noted);
     }
 
     /** Returns the tenant's spec and internal state, or empty if the spec cannot be parsed. */
@@ -342,16 +358,24 @@ public record TenantResource(ClusterObject object) {
 
     /**
      * Returns a copy of the object with the spec and the state annotation set from {@code record}, and with the
-     * library's finalizer. Other fields are kept, including the user's labels and annotations.
+     * library's finalizer. Other fields are kept, including the user's labels and annotations, and a request for a move.
      */
     public static ClusterObject with(ClusterObject object, TenantRecord record) {
         List<String> finalizers = new ArrayList<>(object.texts(METADATA, "finalizers"));
         if (!finalizers.contains(FINALIZER) && !object.isDeleting()) {
             finalizers.add(FINALIZER);
         }
-        return object.with(TenantSchema.TENANT.write(record.spec()).getOrDefault("spec", Map.of()), "spec")
+        ClusterObject changed = object.with(
+                        TenantSchema.TENANT.write(record.spec()).getOrDefault("spec", Map.of()), "spec")
                 .with(finalizers, METADATA, "finalizers")
                 .with(RecordAnnotation.of(record).text(), METADATA, ANNOTATIONS, RECORD_ANNOTATION);
+        if (!DataLocation.isTracked(object)) {
+            return changed;
+        }
+        boolean isFirstWrite = new TenantResource(object).recordAnnotation().isEmpty()
+                && DataLocation.stored(object).isEmpty();
+        return (isFirstWrite ? DataLocation.first(Stores.of(record.spec())) : DataLocation.of(object))
+                .keepRequest(changed, object);
     }
 
     /** Returns a copy of the object without the library's finalizer. */

@@ -122,6 +122,11 @@ public record ImageTrial(
         }
     }
 
+    /** Pulls the images that the replicas need in another datastore, such as that of kine. */
+    public void beforeMove(StepContext moved) {
+        new Trial(moved).pullForReplicas(moved.objects());
+    }
+
     /** Returns why a node cannot run a replica, such as a lack of capacity; empty if a pod of that size has started there. */
     public Optional<Finding> problemOn(StepContext context, String node) {
         PodTemplateSpec template = replicaTemplate(context.objects());

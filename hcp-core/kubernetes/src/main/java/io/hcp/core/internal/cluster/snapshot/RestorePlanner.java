@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.snapshot;
 
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
@@ -15,6 +16,7 @@ import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningBlockers;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningPlanner;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
+import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.IssuingClock;
@@ -29,6 +31,8 @@ import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.rules.MoveRules;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
@@ -49,18 +53,41 @@ public record RestorePlanner(
         Restoration restoration = Restoration.of(snapshot);
         TenantControlPlane spec =
                 resolver.resolve(specToRestore(restoration, stored), stored, Optional.of(restoration));
+        requireLocation(spec, stored);
         provisioner.references().requireToRestore(spec);
         StorePart.requireFits(stores, spec, restoration, stored.resource().isEmpty(), clock.serverTime());
         StoredTenant running = stored.resource().isEmpty() ? stored : reader.withWorkloadsOfPods(stored);
         ClusterPlanBuilder plan = new ClusterPlanBuilder(
-                spec,
+                stored.withRequestedMove(spec),
                 Optional.empty(),
                 provisioner
                         .observer()
                         .observe(running, spec, provisioner.inspector().latest()));
+        plan.setStoredDataStore(stored.requestedDataStore());
         addSteps(plan, restoration, provisioner.planner());
         return plan.build(PlanKind.RESTORE, blockers(plan, stored, restoration.head()));
     }
+    /** Throws if the tenant has moved, and its spec or the snapshot that recreates it names an earlier datastore. */
+    private static void requireLocation(TenantControlPlane spec, StoredTenant stored) {
+        stored.requestedDataStore()
+                .ifPresent(
+                        requested -> MoveRules.requireLocation(spec.withDataStore(requested), Stores.of(spec), true));
+        stored.secrets()
+                .clusterAuthority()
+                .flatMap(DataRecord::on)
+                .filter(record -> stored.resource().isEmpty() && spec.tenantId().equals(Optional.of(record.tenantId())))
+                .flatMap(DataRecord::location)
+                .filter(location -> !location.store().equals(Stores.of(spec)))
+                .ifPresent(location -> {
+                    throw new HcpException(
+                            ErrorKind.BLOCKED,
+                            "the data of the deleted tenant \"%s\" is in %s"
+                                    .formatted(spec.name(), Stores.describe(location.store())),
+                            "apply it with tenantId %s and that datastore to bring it back, then restore"
+                                    .formatted(spec.tenantId().orElseThrow()));
+                });
+    }
+
     /**
      * Adds the steps of the restore. The control plane is stopped while the data is replaced, because its components
      * cache the old data.

@@ -148,7 +148,7 @@ public record RestoreSteps(
         Optional<TenantRecord> from = context.plan().from();
         TenantRecord fresh = TenantRecord.planned(desired, from);
         if (resource.present().isEmpty()) {
-            cache.createTenant(context.lease(), restoring(restoration, fresh, from.isEmpty()));
+            cache.createTenant(context.lease(), restoring(restoration, fresh, from.isEmpty()), desired.dataStore());
             resource.edit(context.lease(), object -> RestoreProgress.begun(object, clock.serverTime()));
             return;
         }

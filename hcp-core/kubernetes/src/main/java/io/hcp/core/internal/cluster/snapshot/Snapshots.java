@@ -3,6 +3,8 @@ package io.hcp.core.internal.cluster.snapshot;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.PodTopology;
@@ -14,6 +16,7 @@ import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -29,6 +32,7 @@ import io.hcp.core.internal.snapshot.SnapshotHead;
 import io.hcp.core.internal.snapshot.SnapshotOrigin;
 import io.hcp.core.internal.snapshot.TenantKeys;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.Stores;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -74,6 +78,7 @@ public record Snapshots(
                         "tenant \"" + tenant.name()
                                 + "\" has a dedicated etcd, which does not support point-in-time recovery",
                         "take snapshots, or keep the tenant in a PostgreSQL cluster with a backup"));
+        requireAfterMove(moment);
         Optional<String> caUid = cache.caSecret().flatMap(ClusterObject::uid);
         return stores.<TenantSnapshot, IOException>past(
                 store,
@@ -85,6 +90,21 @@ public record Snapshots(
                                 () -> requireSameTenant(caUid),
                                 recipient,
                                 target));
+    }
+
+    /** Before a move, the datastore's archive has no data of the tenant, an incomplete copy or an outdated one. */
+    private void requireAfterMove(Instant moment) {
+        resource.known()
+                .flatMap(tenant -> DataLocation.of(tenant.object()).movedAt())
+                .filter(moment::isBefore)
+                .ifPresent(movedAt -> {
+                    throw new InvalidSpecException(Problem.of(
+                            "MomentBeforeMove",
+                            "moment",
+                            moment,
+                            "use " + movedAt
+                                    + " or later, when the tenant moved to its datastore; or restore a snapshot"));
+                });
     }
 
     /**
@@ -118,6 +138,12 @@ public record Snapshots(
      */
     private SnapshotHead head(long revision, TenantRecord before) {
         TenantRecord after = requireWhole();
+        if (!Stores.of(after.spec()).equals(Stores.of(before.spec()))) {
+            throw new HcpException(
+                    ErrorKind.CONFLICT,
+                    "tenant \"" + after.spec().name() + "\" has moved to another datastore since the snapshot began",
+                    "take another snapshot");
+        }
         return headWith(revision, after.withEncryption(after.encryption().reading(before.encryption())));
     }
 

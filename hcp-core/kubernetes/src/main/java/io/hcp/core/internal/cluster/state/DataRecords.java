@@ -9,6 +9,7 @@ import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.KeyProgress;
 import io.hcp.core.internal.cluster.record.RunningVersion;
@@ -107,6 +108,7 @@ public record DataRecords(TenantResourceClient resource, ObjectCache cache) {
                     DataRecord next = known.withEncryption(state.encryption())
                             .withEncrypting(encrypting(known, tenant, secrets))
                             .withLastRestore(known.lastRestore().following(tenant))
+                            .withLocation(DataLocation.newer(DataLocation.stored(tenant.object()), known.location()))
                             .withKeys(present.isAfter(needed) ? present : needed);
                     return RunningVersion.committed(tenant)
                             .filter(version -> state.restoring().isEmpty() && !known.needsNewerThan(version))

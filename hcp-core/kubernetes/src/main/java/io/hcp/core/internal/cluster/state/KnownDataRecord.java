@@ -4,6 +4,7 @@ import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.DataRecordText;
 import io.hcp.core.internal.cluster.record.KeyProgress;
@@ -74,7 +75,10 @@ record KnownDataRecord(
     }
 
     private static ClusterObject correct(ClusterObject tenant, DataRecord record, KeyProgress present) {
-        ClusterObject stated = withState(record.lastRestore().correct(tenant), record, present);
+        ClusterObject located = DataLocation.newer(DataLocation.stored(tenant), record.location())
+                .map(location -> location.on(tenant))
+                .orElse(tenant);
+        ClusterObject stated = withState(record.lastRestore().correct(located), record, present);
         ClusterObject corrected = withUnfinishedUpgrade(withoutOvertakenUpgrade(stated, record), record);
         return record.version()
                 .filter(any -> record.lastRestore().completedAfter(tenant))

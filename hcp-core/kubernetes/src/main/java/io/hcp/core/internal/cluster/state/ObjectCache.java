@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.state;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
@@ -68,8 +69,8 @@ public final class ObjectCache {
         return value;
     }
     /** Creates the custom resource. Objects that were cached before then belong to this tenant, and stay cached. */
-    public synchronized void createTenant(Lease lease, TenantRecord record) {
-        resource.create(lease, record);
+    public synchronized void createTenant(Lease lease, TenantRecord record, DataStoreProfile requested) {
+        resource.create(lease, record, requested);
         owner = resource.uid();
     }
     /** Removes the finalizer of the custom resource, and drops the cache. */

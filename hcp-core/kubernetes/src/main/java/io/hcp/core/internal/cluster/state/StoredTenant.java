@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.state;
 
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -7,12 +8,14 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.CaPresence;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.view.ClaimView;
 import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.spec.value.TenantMetadata;
 import java.util.List;
 import java.util.Map;
@@ -92,11 +95,33 @@ public record StoredTenant(
     /** Whether a spec differs from the one that was applied last, through the library or through kubectl. */
     public boolean isChangedBy(TenantControlPlane desired) {
         return isGone()
-                || resource.filter(
-                                tenant -> !TenantMetadata.strip(tenant.spec()).equals(TenantMetadata.strip(desired))
+                || resource.filter(tenant ->
+                                !TenantMetadata.strip(tenant.desiredSpec()).equals(TenantMetadata.strip(desired))
                                         || tenant.object().generation()
                                                 > tenant.object().observedGeneration())
                         .isPresent();
+    }
+
+    /** Returns a spec that may ask for a move, as it applies while the data is where it is now. */
+    public TenantControlPlane located(TenantControlPlane desired) {
+        return desired.dataStore().moveFrom().isEmpty()
+                ? desired
+                : Stores.at(desired, Stores.of(record().map(TenantRecord::spec).orElse(desired)));
+    }
+
+    /** Returns {@code dataStore} of the stored spec, if the tenant has ever been asked to move. */
+    public Optional<DataStoreProfile> requestedDataStore() {
+        return resource.filter(tenant -> DataLocation.isTracked(tenant.object())
+                        && tenant.recordIfIntact().isPresent())
+                .map(tenant -> tenant.desiredSpec().dataStore());
+    }
+
+    /** Returns a spec in effect with the request for a move that the stored spec has. */
+    public TenantControlPlane withRequestedMove(TenantControlPlane spec) {
+        return requestedDataStore()
+                .filter(profile -> profile.moveFrom().isPresent())
+                .map(spec::withDataStore)
+                .orElse(spec);
     }
 
     public Optional<TenantRecord> recordToDelete() {

@@ -4,10 +4,12 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.spec.value.Stores;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +49,8 @@ public record TenantReader(
      */
     public StoredTenant readToDelete() {
         Optional<TenantResource> tenant = resource.read();
-        if (tenant.filter(found -> found.leavesNothing() && !hasOpenAdoption(found))
+        if (tenant.filter(found ->
+                        found.leavesNothing() && !DataLocation.isTracked(found.object()) && !hasOpenAdoption(found))
                 .isEmpty()) {
             return withWorkloadsOfPods(read(tenant, List.of(Kind.STATEFUL_SET, Kind.DEPLOYMENT)));
         }
@@ -62,8 +65,11 @@ public record TenantReader(
                 && objects.get(Kind.SECRET, names.adoption()).isPresent();
     }
 
+    /** Returns false if the tenant has a dedicated etcd, even if only as the source or the target of a move. */
     private static boolean sharesDatastore(TenantResource tenant) {
-        return tenant.object().text("spec", "dataStore", "name").isPresent();
+        DataLocation location = DataLocation.of(tenant.object());
+        return !Stores.isDedicated(location.store())
+                && location.copies().stream().noneMatch(Stores::isDedicated);
     }
     /**
      * Adds a placeholder for each Deployment or StatefulSet that was deleted but whose pods still exist. Such pods

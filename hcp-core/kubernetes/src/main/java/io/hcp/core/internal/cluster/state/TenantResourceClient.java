@@ -4,12 +4,14 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.ReconciledSpec;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -302,9 +304,14 @@ public final class TenantResourceClient {
                 "apply it first, or look for it with list()");
     }
 
-    synchronized void create(Lease lease, TenantRecord record) {
+    synchronized void create(Lease lease, TenantRecord record, DataStoreProfile requested) {
         forget(); // If the request fails, another process may have created the resource.
-        stored(cluster.objects().create(lease, TenantResource.fresh(cluster.namespace(), record)));
+        stored(cluster.objects()
+                .create(
+                        lease,
+                        DataLocation.withRequest(
+                                TenantResource.fresh(cluster.namespace(), record),
+                                record.spec().withDataStore(requested))));
     }
 
     private void stored(ClusterObject object) {
@@ -338,11 +345,14 @@ public final class TenantResourceClient {
         Optional<String> record = dataRecord()
                 .filter(known -> known.counter() > 0 && copies().isOnCaSecret())
                 .map(DataRecord::text);
+        ClusterObject located = DataLocation.stored(changed)
+                .map(location -> changed.with(location.store(), "status", DataLocation.STATUS_FIELD))
+                .orElse(changed);
         ClusterObject stored = cluster.objects()
                 .replaceStatus(
                         lease,
-                        record.map(text -> changed.with(text, "status", DataRecord.STATUS_FIELD))
-                                .orElse(changed));
+                        record.map(text -> located.with(text, "status", DataRecord.STATUS_FIELD))
+                                .orElse(located));
         if (!pruned
                 && !(new TenantResource(stored).volumes().equals(new TenantResource(changed).volumes())
                         && ReconciledSpec.of(stored).equals(ReconciledSpec.of(changed)))) {

@@ -124,7 +124,7 @@ public record OperationBaseline(
 
     private static boolean describes(ClusterObject object, TenantControlPlane spec) {
         try {
-            return AssignedEndpoint.isSame(new TenantResource(object).spec(), spec);
+            return AssignedEndpoint.isSame(new TenantResource(object).desiredSpec(), spec);
         } catch (HcpException unreadable) {
             return false;
         }

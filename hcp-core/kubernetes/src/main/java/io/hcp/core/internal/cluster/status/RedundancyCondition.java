@@ -3,9 +3,11 @@ package io.hcp.core.internal.cluster.status;
 import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.spec.value.Stores;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,7 +52,9 @@ public final class RedundancyCondition {
     }
 
     private static long members(ClusterObject merged) {
-        return merged.number("spec", "dataStore", "etcd", "members");
+        return Stores.isDedicated(DataLocation.of(merged).store())
+                ? merged.number("spec", "dataStore", "etcd", "members")
+                : 0;
     }
 
     private static Condition ofReadyPods(ClusterObject merged, List<PodView> ready) {

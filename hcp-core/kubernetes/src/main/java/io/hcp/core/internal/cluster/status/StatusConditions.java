@@ -84,6 +84,7 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
                 .map(this::condition)
                 .ifPresent(all::add);
         MetricsServerCondition.of(object).map(this::condition).ifPresent(all::add);
+        MoveCondition.of(object).map(this::condition).ifPresent(all::add);
         IssuersCondition.of(object).map(this::condition).ifPresent(all::add);
         validity(object)
                 .filter(known -> !stalled) // The Stalled condition already reports the problem.

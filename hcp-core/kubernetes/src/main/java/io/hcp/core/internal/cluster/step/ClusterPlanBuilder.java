@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.step;
 
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.FieldChange;
@@ -11,6 +12,7 @@ import io.hcp.core.internal.plan.Changes;
 import io.hcp.core.internal.plan.StepReasons;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.spec.value.TenantMetadata;
 import io.hcp.core.internal.step.StepPlan;
 import io.hcp.core.internal.step.StepPlanBuilder;
@@ -29,7 +31,10 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
     private final TenantControlPlane spec;
     private final Optional<DesiredObjects> desired;
     private final ObservedClusterTenant observed;
+    private final TenantControlPlane requested;
     private Optional<KubernetesVersion> version = Optional.empty();
+    private Optional<String> store;
+    private Optional<DataStoreProfile> storedDataStore = Optional.empty();
 
     /**
      * Creates a builder without steps. {@code desired} is empty until the tenant has an address, because its objects
@@ -38,13 +43,41 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
     public ClusterPlanBuilder(
             TenantControlPlane spec, Optional<DesiredObjects> desired, ObservedClusterTenant observed) {
         super(spec, observed);
-        this.spec = spec;
+        this.requested = spec;
+        this.store = spec.dataStore()
+                .moveFrom()
+                .map(any -> Stores.of(observed.record().map(TenantRecord::spec).orElse(spec)));
+        this.spec = store.map(current -> Stores.at(spec, current)).orElse(spec);
         this.desired = desired;
         this.observed = observed;
     }
 
+    /** Returns the spec with the datastore that has the tenant's data when the plan starts. */
     public TenantControlPlane spec() {
         return spec;
+    }
+
+    /** Makes the steps that are added from now on expect the data in the target of the planned move. */
+    public void continueAfterMove() {
+        store = Optional.of(Stores.of(requested));
+    }
+
+    /** Sets {@code dataStore} of the stored spec, which can ask for a move that the observed state does not show. */
+    public void setStoredDataStore(Optional<DataStoreProfile> profile) {
+        storedDataStore = profile;
+    }
+
+    /** Returns the stored spec as the user sees it; empty for a new tenant. */
+    public Optional<TenantControlPlane> storedSpec() {
+        return observed.record()
+                .map(record -> storedDataStore.map(record.spec()::withDataStore).orElse(record.spec()));
+    }
+
+    /** Returns whether the plan changes {@code dataStore} in the stored spec. */
+    public boolean changesDataStore() {
+        return storedSpec()
+                .filter(stored -> !stored.dataStore().equals(requested.dataStore()))
+                .isPresent();
     }
 
     /** Makes the steps that are added from now on run with this Kubernetes version in place of the spec's. */
@@ -59,7 +92,8 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
 
     @Override
     public void add(ClusterStep step, String reason, Set<String> after) {
-        super.add(version.map(step::at).orElse(step), reason, after);
+        ClusterStep located = store.map(step::in).orElse(step);
+        super.add(version.map(located::at).orElse(located), reason, after);
     }
 
     /** Like {@link #has}, but also finds a step that occurs several times, with {@link ClusterStep#qualified} ids. */
@@ -80,7 +114,7 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
     }
 
     public List<FieldChange> changes() {
-        return Changes.between(observed.record().map(TenantRecord::spec), spec);
+        return Changes.between(storedSpec(), requested);
     }
     /** Builds the plan. Its digest includes the observed state, so the digest changes if that state changes. */
     public StepPlan<ClusterStep> build(PlanKind kind, List<Obstacle> blockers) {
@@ -100,13 +134,18 @@ public final class ClusterPlanBuilder extends StepPlanBuilder<ClusterStep> {
         if (!observed.mayServe() || observed.retained().isPresent()) {
             return Duration.ZERO; // The tenant has no clients that could notice downtime.
         }
-        return steps().stream().map(this::downtime).max(Duration::compareTo).orElse(Duration.ZERO);
+        Duration stopped = steps().stream()
+                .filter(step -> step.downtime() == ClusterStep.Downtime.THROUGHOUT)
+                .map(ClusterStep::typicalDuration)
+                .reduce(Duration.ZERO, Duration::plus);
+        return stopped.plus(
+                steps().stream().map(this::downtime).max(Duration::compareTo).orElse(Duration.ZERO));
     }
 
     private Duration downtime(ClusterStep step) {
         boolean singleMember = spec.dataStore().etcd().members().orElse(1) == 1;
         return switch (step.downtime()) {
-            case NONE -> Duration.ZERO;
+            case NONE, THROUGHOUT -> Duration.ZERO;
             case UNTIL_ROLLOUT -> ROLLOUT;
             case MEMBERS_IN_TURN -> singleMember ? expected(step) : Duration.ZERO;
         };

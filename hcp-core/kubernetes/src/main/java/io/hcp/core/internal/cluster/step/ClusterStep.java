@@ -27,7 +27,9 @@ public record ClusterStep(
          * The step takes down the etcd members one at a time. This causes API downtime only if etcd has a single
          * member.
          */
-        MEMBERS_IN_TURN
+        MEMBERS_IN_TURN,
+        /** The API is down for the typical duration of the step. Such steps add up. */
+        THROUGHOUT
     }
     /** Returns an ordinary step, which applies the spec that the plan was made for. */
     public static ClusterStep of(String id, Duration typicalDuration, Function<StepContext, String> action) {
@@ -61,6 +63,11 @@ public record ClusterStep(
     ClusterStep at(KubernetesVersion version) {
         return new ClusterStep(
                 id, typicalDuration, irreversible, downtime, context -> action.apply(context.at(version)));
+    }
+
+    /** Returns a copy that expects the tenant's data in this datastore. */
+    ClusterStep in(String store) {
+        return new ClusterStep(id, typicalDuration, irreversible, downtime, context -> action.apply(context.in(store)));
     }
 
     public ClusterStep with(Downtime expected) {

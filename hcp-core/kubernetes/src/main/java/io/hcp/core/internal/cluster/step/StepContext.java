@@ -18,6 +18,7 @@ import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.AssignedEndpoint;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,17 @@ public final class StepContext {
     private final Lease lease;
     private final StepPlan<ClusterStep> plan;
     private final Optional<KubernetesVersion> version;
+    private final Placement placement;
+
+    /**
+     * The datastores of a step in a plan whose spec has {@code moveFrom}.
+     *
+     * @param current where the data must be while the step runs
+     * @param rendered the datastore for which the step reads and renders the spec, if that is another one
+     */
+    private record Placement(Optional<String> current, Optional<String> rendered) {
+        static final Placement AS_IN_SPEC = new Placement(Optional.empty(), Optional.empty());
+    }
 
     /** Creates the step contexts for one tenant. */
     public static final class Factory {
@@ -56,12 +68,18 @@ public final class StepContext {
         }
 
         public StepContext create(Lease lease, StepPlan<ClusterStep> plan) {
-            return new StepContext(this, lease, plan, Optional.empty());
+            return new StepContext(this, lease, plan, Optional.empty(), Placement.AS_IN_SPEC);
         }
     }
 
-    private StepContext(Factory tenant, Lease lease, StepPlan<ClusterStep> plan, Optional<KubernetesVersion> version) {
+    private StepContext(
+            Factory tenant,
+            Lease lease,
+            StepPlan<ClusterStep> plan,
+            Optional<KubernetesVersion> version,
+            Placement placement) {
         this.version = version;
+        this.placement = placement;
         this.tenant = tenant;
         this.lease = lease;
         this.plan = plan;
@@ -71,7 +89,18 @@ public final class StepContext {
      * version or the planned one, and {@link #editRecord} does not change it.
      */
     public StepContext at(KubernetesVersion other) {
-        return new StepContext(tenant, lease, plan, Optional.of(other));
+        return new StepContext(tenant, lease, plan, Optional.of(other), placement);
+    }
+
+    /** Returns a context that expects the tenant's data in this datastore. */
+    StepContext in(String store) {
+        return new StepContext(tenant, lease, plan, version, new Placement(Optional.of(store), Optional.empty()));
+    }
+
+    /** Returns a context that reads and renders the spec as it will be after the planned move. */
+    public StepContext afterMove() {
+        Placement target = new Placement(placement.current(), Optional.of(Stores.of(desiredSpec())));
+        return new StepContext(tenant, lease, plan, version, target);
     }
 
     public Lease lease() {
@@ -87,6 +116,11 @@ public final class StepContext {
     }
     /** Returns the spec as planned, without the fields that steps have assigned since, such as the address. */
     public TenantControlPlane plannedSpec() {
+        return placement.current().map(store -> Stores.at(desiredSpec(), store)).orElseGet(this::desiredSpec);
+    }
+
+    /** Like {@link #plannedSpec}, but with the {@code dataStore} that the user asks for. */
+    public TenantControlPlane desiredSpec() {
         return plan.plan().wanted();
     }
     /** Returns the stored spec. */
@@ -101,7 +135,7 @@ public final class StepContext {
     public void editRecord(UnaryOperator<TenantRecord> change) {
         tenant.resource.editRecord(lease, stored -> {
             TenantRecord changed = change.apply(view(stored));
-            return version.isPresent() ? changed.withSpec(stored.spec()) : changed;
+            return version.isPresent() || placement.rendered().isPresent() ? changed.withSpec(stored.spec()) : changed;
         });
     }
 
@@ -118,8 +152,13 @@ public final class StepContext {
 
     private TenantRecord view(TenantRecord stored) {
         requireAsPlanned(stored);
-        return version.map(other -> stored.withSpec(RunningVersion.specAt(stored.spec(), other)))
-                .orElse(stored);
+        TenantControlPlane spec = placement
+                .rendered()
+                .map(store -> stored.spec()
+                        .withDataStore(Stores.at(desiredSpec(), store).dataStore()))
+                .orElse(stored.spec());
+        return stored.withSpec(
+                version.map(other -> RunningVersion.specAt(spec, other)).orElse(spec));
     }
 
     private TenantControlPlane expectedSpec(TenantRecord stored) {
@@ -181,6 +220,10 @@ public final class StepContext {
 
     /** Reports to the journal which spec the operation applies. */
     public void announceSpec() {
-        tenant.journal.executing(version.isPresent() ? expectedSpec(tenant.resource.record()) : plannedSpec());
+        tenant.journal.executing(
+                version.isPresent()
+                        ? expectedSpec(tenant.resource.record())
+                                .withDataStore(desiredSpec().dataStore())
+                        : desiredSpec());
     }
 }

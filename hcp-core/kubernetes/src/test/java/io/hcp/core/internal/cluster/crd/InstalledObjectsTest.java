@@ -7,6 +7,7 @@ import io.hcp.core.fixture.Goldens;
 import io.hcp.core.internal.spec.codec.ImmutableField;
 import io.hcp.core.internal.spec.form.DataStoreSchema;
 import io.hcp.core.internal.spec.form.TenantSchema;
+import io.hcp.core.internal.spec.rules.MoveRules;
 import io.hcp.core.internal.yaml.PortableYaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,13 @@ class InstalledObjectsTest {
         List<String> immutable = TenantSchema.TENANT.immutableFields().stream()
                 .map(ImmutableField::path)
                 .toList();
-        for (String path : immutable) {
+        // The rule for the datastore's name needs the status, so it is at the root. MoveRuleIT tests it.
+        assertThat(TenantCrd.schema().tree().get("x-kubernetes-validations"))
+                .asString()
+                .contains("dataStore.name is immutable");
+        for (String path : immutable.stream()
+                .filter(field -> !field.equals(MoveRules.NAME))
+                .toList()) {
             TenantCrd.schema().at(path, field -> {
                 assertThat(field.tree().get("x-kubernetes-validations"))
                         .as(path)

@@ -1,4 +1,4 @@
-package io.hcp.testbed.simulation;
+package io.hcp.testbed.cluster;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -11,6 +11,8 @@ import io.hcp.api.etcd.Octets;
 import io.hcp.api.postgresql.PostgresqlAccess;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
+import io.hcp.api.postgresql.PostgresqlClient.Part;
+import io.hcp.api.postgresql.PostgresqlClient.Server;
 import io.hcp.api.postgresql.PostgresqlConnector;
 import io.hcp.api.postgresql.PostgresqlPassword;
 import io.hcp.testbed.contract.ContractEtcd;
@@ -27,7 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A PostgreSQL server in memory. As with kine, each database behaves like an etcd. */
-final class Databases implements PostgresqlConnector {
+public final class Databases implements PostgresqlConnector {
     private static final KeyValue FIRST_OBJECT =
             new KeyValue(Octets.utf8("/registry/namespaces/default"), Octets.utf8("{}"), 0);
 
@@ -41,18 +43,23 @@ final class Databases implements PostgresqlConnector {
     /** The roles with passwords that may log in, by tenant id. */
     private final Map<String, Set<String>> logins = new HashMap<>();
 
-    Databases(VirtualTime time) {
+    public Databases(VirtualTime time) {
         this.time = time;
     }
 
     /** Returns the database for a running API server, which creates its first object; empty if it cannot log in. */
-    Optional<FakeEtcd> serve(String tenantId) {
+    public Optional<FakeEtcd> serve(String tenantId) {
         Optional<FakeEtcd> database =
                 Optional.ofNullable(databases.get(tenantId)).filter(any -> admitted.contains(tenantId));
         database.filter(found ->
                         found.entries(KeyRange.only(FIRST_OBJECT.key())).isEmpty())
                 .ifPresent(empty -> empty.store(FIRST_OBJECT));
         return database;
+    }
+
+    /** Returns a tenant's database, even if the tenant cannot log in. */
+    public Optional<FakeEtcd> find(String tenantId) {
+        return Optional.ofNullable(databases.get(tenantId));
     }
 
     @Override

@@ -1,0 +1,57 @@
+package io.hcp.testbed.simulation;
+
+import io.hcp.api.model.DataStoreProfile;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.record.DataLocation;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.Pattern;
+
+/** Requests, cancels and confirms moves between a dedicated etcd, a shared etcd and PostgreSQL. */
+record Moves(Administrator administrator, Platform platform, Model model, History.Store kind) {
+    private static final List<String> STORES =
+            List.of(DataStoreProfile.DEDICATED_ETCD, Platform.STORE, Platform.OTHER_STORE);
+
+    /** The refusals that last until the user changes {@code dataStore}. A move that is merely stuck matches none. */
+    private static final Pattern REFUSED = Pattern.compile(
+            "the move to .* has failed|encrypted with KMS, and|would go backwards|while its Kubernetes version changes"
+                    + "|while its keys are rotated|spec\\.dataStore\\.(name|moveFrom) is \"");
+
+    String request(SimulatedProcess process, Random choice) {
+        Optional<String> location = location().filter(any -> kind != History.Store.ADOPTED);
+        if (location.isEmpty()) {
+            return Actions.NOTHING;
+        }
+        administrator.apply(platform.store(Platform.OTHER_STORE));
+        String target = History.oneOf(STORES, choice);
+        platform.move(location.get(), target);
+        TenantControlPlane spec = platform.tenant();
+        boolean byCall = choice.nextBoolean();
+        if (byCall) {
+            process.call(hcp -> hcp.apply(spec));
+        } else {
+            administrator.apply(spec);
+        }
+        return location.get() + " to " + target + (byCall ? " by a call" : " by kubectl");
+    }
+
+    /** Makes Git name the datastore that has the data, if the CRD or the status refuses what it says. */
+    Optional<String> followRemedy() {
+        boolean isRefused = !administrator.acceptsDataStore(platform.tenant())
+                || model.tenant()
+                        .map(Remedies::problem)
+                        .filter(REFUSED.asPredicate())
+                        .isPresent();
+        return location()
+                .filter(any -> isRefused && kind != History.Store.ADOPTED)
+                .map(location -> {
+                    platform.move(location, location);
+                    return "stay in " + location;
+                });
+    }
+
+    private Optional<String> location() {
+        return model.tenant().map(tenant -> DataLocation.of(tenant).store());
+    }
+}
