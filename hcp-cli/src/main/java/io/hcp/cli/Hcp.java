@@ -71,6 +71,8 @@ public final class Hcp {
                         new SnapshotCommand(session),
                         new RotateCommand(session),
                         new UpgradeCommand(session),
+                        new MoveCommand(session),
+                        new DrainCommand(session),
                         new RecoverCommand(session),
                         new TopCommand(session),
                         new KamajiCommand(session),

@@ -1,0 +1,57 @@
+package io.hcp.cli;
+
+import io.hcp.api.plan.Plan;
+import io.hcp.core.HostedControlPlanes;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(name = "move", description = "Move the data of a tenant to another datastore, or confirm the move.")
+final class MoveCommand implements Callable<Integer> {
+    private final Session session;
+
+    @Parameters(paramLabel = "TENANT", description = "Name of the tenant.")
+    private String name = "";
+
+    @ArgGroup(multiplicity = "1")
+    private Stage stage = new Stage();
+
+    @Option(names = "--dry-run", description = "Only show the plan.")
+    private boolean dryRun;
+
+    /** The two stages of a move, of which a command runs one. */
+    static final class Stage {
+        @Option(names = "--to", paramLabel = "DATASTORE", description = "Name of the target, or DedicatedEtcd.")
+        Optional<String> target = Optional.empty();
+
+        @Option(names = "--confirm", description = "Delete the copy that the former datastore keeps after the move.")
+        boolean confirm;
+    }
+
+    MoveCommand(Session session) {
+        this.session = session;
+    }
+
+    @Override
+    public Integer call() {
+        HostedControlPlanes hcp = session.hcp();
+        Plan plan = hcp.planUpdate(
+                session.tenant(name).spec(),
+                spec -> spec.withDataStore(
+                        stage.target.map(spec.dataStore()::movedTo).orElseGet(spec.dataStore()::confirmed)));
+        if (dryRun) {
+            return session.show(List.of(plan));
+        }
+        session.review(plan);
+        if (plan.irreversible().isEmpty() && !plan.apiGap().isZero()) {
+            session.confirm("The API of tenant \"" + name + "\" will be unavailable during the move.");
+        }
+        hcp.apply(plan).awaitReady(session.timeout());
+        session.report(name, plan.isEmpty() ? "unchanged" : stage.confirm ? "move confirmed" : "moved");
+        return 0;
+    }
+}
