@@ -201,6 +201,8 @@ class ArchitectureTest {
                 .definedBy("..internal.usage..")
                 .layer("snapshot")
                 .definedBy("..internal.snapshot..", "..internal.snapshotstore..")
+                .layer("move")
+                .definedBy("..core.internal.move..")
                 .layer("plan")
                 .definedBy("..internal.plan..", "..internal.step..")
                 .layer("time")
@@ -275,6 +277,8 @@ class ArchitectureTest {
                 .mayOnlyAccessLayers("api", "pki", "description", "datastore")
                 .whereLayer("plan")
                 .mayOnlyAccessLayers("api", "konnectivity", "description", "snapshot")
+                .whereLayer("move")
+                .mayOnlyAccessLayers("api", "snapshot", "datastore", "plan", "progress")
                 .whereLayer("time")
                 .mayOnlyAccessLayers("api")
                 .whereLayer("progress")
@@ -366,13 +370,7 @@ class ArchitectureTest {
                         "gateway",
                         "journal",
                         "engine",
-                        "datastore",
-                        "sharing",
-                        "form",
-                        "record",
-                        "render",
-                        "under",
-                        "install")
+                        "datastore", "sharing", "move", "form", "record", "render", "under", "install")
                 .whereLayer("fabric")
                 .mayOnlyAccessLayers(
                         "api",

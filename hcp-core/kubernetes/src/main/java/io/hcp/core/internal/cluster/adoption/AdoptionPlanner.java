@@ -29,7 +29,7 @@ public record AdoptionPlanner(
     /** Plans the replacement of Kamaji's pods, which keep serving until the new pods are ready. */
     ClusterPlan adopt(ClusterPlanBuilder plan, PlanKind kind, List<String> lostFlags, List<Obstacle> blockers) {
         TenantControlPlane spec = plan.spec();
-        plan.add(provisioning.spec().record(), "with the tenant's current address, ports and key prefix");
+        plan.add(provisioning.spec().record(plan), "with the tenant's current address, ports and key prefix");
         plan.add(adoption.pause(), "and copy its objects to Secret " + new TenantNames("", spec.name()).adoption());
         plan.add(
                 adoption.adoptKeys(),

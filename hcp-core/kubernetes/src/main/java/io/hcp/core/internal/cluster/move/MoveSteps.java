@@ -39,7 +39,7 @@ public record MoveSteps(
     static final String COPY = "copy data";
     static final String OCCASION = "move";
 
-    /** The rates and durations from which a plan predicts the downtime. Scenario {@code move-pause} checks them. */
+    /** The rates and durations from which a plan predicts the downtime. Scenario {@code move} checks them. */
     private static final int COPIED_PER_SECOND = 3_000;
 
     private static final int COMPARED_PER_SECOND = 8_000;

@@ -51,7 +51,7 @@ public record SpecSteps(
             "\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy|authorization|ipFamilies|allocateNodeCidrs|(coreDNS|kubeProxy|metricsServer)\\.tolerations|addons\\.imagePullSecrets)\\b");
 
     void plan(ClusterPlanBuilder plan) {
-        plan.add(record(plan.storedSpec().map(TenantControlPlane::dataStore)), reasonToRecord(plan));
+        plan.add(record(plan), reasonToRecord(plan));
         plan.add(adoptRevision(), reasonToAdoptRevision(plan));
     }
 
@@ -84,10 +84,9 @@ public record SpecSteps(
      *
      * <p>The order matters. A tenant that is recreated from kept data gets the finalizer before the annotation that
      * marks the kept data is removed. A new tenant gets the finalizer only after its tenant ID is stored.
-     *
-     * @param before {@code dataStore} of the stored spec when the plan was made
      */
-    private ClusterStep record(Optional<DataStoreProfile> before) {
+    public ClusterStep record(ClusterPlanBuilder plan) {
+        Optional<DataStoreProfile> before = plan.storedSpec().map(TenantControlPlane::dataStore);
         AtomicBoolean attempted = new AtomicBoolean();
         return ClusterStep.of(StepTitles.RECORD, Duration.ofMillis(100), context -> {
             boolean isRetry = attempted.getAndSet(true);
