@@ -54,6 +54,7 @@ class PodsCrashE2E {
             "QuotaSteps.enforce",
             "ManifestSteps.apply",
             "DeletionSteps.takeLastSnapshot",
+"DeletionSteps.releaseCopy",
             "EtcdSpaceMonitor.reclaim",
             "EtcdSteps.replaceMembers",
             "EtcdSteps.replaceStranded",
@@ -72,9 +73,9 @@ class PodsCrashE2E {
             "EtcdRestoreSteps.clear",
             "EtcdRestoreSteps.seed");
 
-    /** The classes whose steps are killed by {@code rotation-stages}, {@code pods-histories} and {@code kamaji-crash}. */
+    /** The classes whose steps are killed by {@code rotation-stages}, {@code pods-histories}, {@code kamaji-crash} and {@code move-crash}. */
     private static final Set<String> OTHER_SCENARIOS =
-            Set.of("RotationSteps", "UpgradeSteps", "AdoptionSteps", "HandBackSteps", "KamajiRemoval");
+            Set.of("RotationSteps", "UpgradeSteps", "AdoptionSteps", "HandBackSteps", "KamajiRemoval", "CopySteps", "MoveSteps");
 
     private static final String NAMESPACE = "tenants";
     private static final String NAME = "victim";

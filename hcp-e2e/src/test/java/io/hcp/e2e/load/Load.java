@@ -1,4 +1,5 @@
 package io.hcp.e2e.load;
+import java.util.function.ToLongFunction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -216,12 +217,21 @@ public final class Load implements AutoCloseable {
 
     /** Asserts that every write acknowledged so far is stored, and that every watch has received its event. */
     public void assertNothingLost() {
+        assertNothingLost(watches::missing);
+    }
+
+    /** Like {@link #assertNothingLost()}, for watches that had to list again after status 410. */
+    public void assertNothingLostAfterRelists() {
+        assertNothingLost(watches::unknown);
+    }
+
+    private void assertNothingLost(ToLongFunction<Set<String>> missed) {
         Set<String> expected = Set.copyOf(acknowledged);
         Set<String> lost = new TreeSet<>(expected);
         stored().getItems().forEach(item -> lost.remove(item.getMetadata().getName()));
         assertThat(lost).as("acknowledged writes that are not stored").isEmpty();
         await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(() -> assertThat(watches.missing(expected))
+                .untilAsserted(() -> assertThat(missed.applyAsLong(expected))
                         .as("events that watches missed")
                         .isZero());
     }

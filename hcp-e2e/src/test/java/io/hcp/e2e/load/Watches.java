@@ -1,4 +1,5 @@
 package io.hcp.e2e.load;
+import java.util.stream.IntStream;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.netty.channel.EventLoopGroup;
@@ -18,6 +19,7 @@ final class Watches {
 
     private final List<ResumingWatch> watches = new ArrayList<>();
     private final List<Set<String>> received = new ArrayList<>();
+    private final List<Set<String>> listed = new ArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final Endpoints endpoints = new Endpoints();
 
@@ -25,11 +27,19 @@ final class Watches {
         for (int i = 0; i < count; i++) {
             Set<String> names = ConcurrentHashMap.newKeySet();
             received.add(names);
-            add(
-                    threads,
-                    access,
-                    path,
-                    (type, object) -> names.add(object.getMetadata().getName()));
+            Set<String> items = ConcurrentHashMap.newKeySet();
+            listed.add(items);
+            add(threads, access, path, new ResumingWatch.Listener() {
+                @Override
+                public void onList(List<GenericKubernetesResource> objects) {
+                    objects.forEach(object -> items.add(object.getMetadata().getName()));
+                }
+
+                @Override
+                public void onEvent(String type, GenericKubernetesResource object) {
+                    names.add(object.getMetadata().getName());
+                }
+            });
         }
         if (count > 0) {
             add(threads, access, ENDPOINTS, endpoints);
@@ -58,6 +68,13 @@ final class Watches {
         return received.stream()
                 .mapToLong(names ->
                         created.stream().filter(name -> !names.contains(name)).count())
+                .sum();
+    }
+
+    /** Like {@link #missing}, but an object that a watch has listed counts as received, as it does for an informer. */
+    long unknown(Set<String> created) {
+        return IntStream.range(0, received.size())
+                .mapToLong(i -> created.stream().filter(name -> !received.get(i).contains(name) && !listed.get(i).contains(name)).count())
                 .sum();
     }
 

@@ -13,6 +13,7 @@ enum Suite {
     WORKERS("Do worker nodes join, and does Konnectivity recover?"),
     SHARED_ETCD("How do tenants behave in a shared etcd?"),
     POSTGRESQL("How do tenants behave in PostgreSQL?"),
+    MOVES("Can a tenant change its datastore?"),
     BACKUP("Can I get my data back?"),
     OPERATOR("Can I install, update and replace the operator?"),
     CRASHES("What happens when the process is killed during an operation?"),

@@ -1,4 +1,5 @@
 package io.hcp.testbed.local;
+import io.hcp.api.etcd.EtcdAddress;
 
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdIdentity;
@@ -154,6 +155,11 @@ public final class RealStore implements AutoCloseable {
     /** Connects without the library's help. */
     public EtcdClient asRoot() {
         return subject().as("root");
+    }
+
+    /** Returns the address with the administrator's certificate, for another client. */
+    public EtcdAddress rootAddress() {
+        return subject().address("root");
     }
 
     /** Connects as a tenant. */

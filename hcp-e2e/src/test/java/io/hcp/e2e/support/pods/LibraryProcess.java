@@ -1,4 +1,5 @@
 package io.hcp.e2e.support.pods;
+import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -39,7 +40,7 @@ public final class LibraryProcess {
                 HostedControlPlanes hcp = HostedControlPlanes.on(
                         KubernetesBackend.using(client)
                                 .inNamespace(arguments[1])
-                                .etcd(new GrpcEtcdConnector()),
+                                .etcd(new GrpcEtcdConnector()).postgresql(new JdbcPostgresqlConnector()),
                         mortal(arguments[2]))) {
             ask(hcp, arguments[3], arguments[4]);
             System.out.println("done");
