@@ -1,5 +1,8 @@
 package io.hcp.cli;
 
+import io.hcp.api.Condition;
+import io.hcp.api.ControlPlane;
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
 import java.util.List;
@@ -25,7 +28,10 @@ final class MoveCommand implements Callable<Integer> {
 
     /** The two stages of a move, of which a command runs one. */
     static final class Stage {
-        @Option(names = "--to", paramLabel = "DATASTORE", description = "Name of the target, or DedicatedEtcd.")
+        @Option(
+                names = "--to",
+                paramLabel = "DATASTORE",
+                description = "Name of the target, or DedicatedEtcd. Naming the source cancels an unfinished move.")
         Optional<String> target = Optional.empty();
 
         @Option(names = "--confirm", description = "Delete the copy that the former datastore keeps after the move.")
@@ -39,10 +45,16 @@ final class MoveCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         HostedControlPlanes hcp = session.hcp();
-        Plan plan = hcp.planUpdate(
-                session.tenant(name).spec(),
-                spec -> spec.withDataStore(
-                        stage.target.map(spec.dataStore()::movedTo).orElseGet(spec.dataStore()::confirmed)));
+        ControlPlane tenant = session.tenant(name);
+        DataStoreProfile before = tenant.spec().dataStore();
+        boolean isUnfinished = tenant.status()
+                .condition(Condition.DATA_MOVED)
+                .filter(condition -> condition.status() == Condition.Status.FALSE)
+                .isPresent();
+        DataStoreProfile after = stage.target
+                .map(isUnfinished ? before::redirectedTo : before::movedTo)
+                .orElseGet(before::confirmed);
+        Plan plan = hcp.planUpdate(tenant.spec(), spec -> spec.withDataStore(after));
         if (dryRun) {
             return session.show(List.of(plan));
         }
@@ -51,7 +63,8 @@ final class MoveCommand implements Callable<Integer> {
             session.confirm("The API of tenant \"" + name + "\" will be unavailable during the move.");
         }
         hcp.apply(plan).awaitReady(session.timeout());
-        session.report(name, plan.isEmpty() ? "unchanged" : stage.confirm ? "move confirmed" : "moved");
+        String outcome = after.moveFrom().isPresent() ? "moved" : stage.confirm ? "move confirmed" : "move cancelled";
+        session.report(name, plan.isEmpty() ? "unchanged" : outcome);
         return 0;
     }
 }

@@ -1,14 +1,17 @@
 package io.hcp.cli;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.hcp.core.Manifests;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class MoveCommandsTest extends Commands {
     @BeforeEach
     void createTenants() {
         String store = Manifests.toYaml(cluster.namespace("tenants").addSharedEtcd("shared"));
-        hcp("apply -f -", store + ACME + manifest("globex", "dataStore: {name: shared}")).succeeded();
+        hcp("apply -f -", store + ACME + manifest("globex", "dataStore: {name: shared}"))
+                .succeeded();
     }
 
     @Test
@@ -24,11 +27,22 @@ class MoveCommandsTest extends Commands {
     }
 
     @Test
+    void move_afterAFailure_isCancelledByNamingTheSource() {
+        cluster.namespace("tenants").failImagePulls(image -> image.contains("/etcd:"));
+        hcp("move globex --to DedicatedEtcd --yes").failed(1, "has failed");
+
+        assertThat(hcp("move globex --to shared --yes").succeeded()).contains("tenant/globex move cancelled");
+        assertThat(hcp("describe globex").succeeded()).doesNotContain("DataMoved");
+    }
+
+    @Test
     void drain_datastore_movesOnlyItsTenants() {
         hcp("drain shared --to DedicatedEtcd").failed(1, "will be unavailable");
 
-        assertThat(hcp("drain shared --to DedicatedEtcd --yes").succeeded().lines()).containsExactly("tenant/globex moved");
-        assertThat(hcp("drain shared --confirm --yes").succeeded().lines()).containsExactly("tenant/globex move confirmed");
+        assertThat(hcp("drain shared --to DedicatedEtcd --yes").succeeded().lines())
+                .containsExactly("tenant/globex moved");
+        assertThat(hcp("drain shared --confirm --yes").succeeded().lines())
+                .containsExactly("tenant/globex move confirmed");
     }
 
     @Test

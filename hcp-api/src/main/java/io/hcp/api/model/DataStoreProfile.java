@@ -61,6 +61,7 @@ public abstract class DataStoreProfile implements WithDataStoreProfile {
 
     /**
      * Returns a copy that moves the tenant to another datastore, or this profile if it already names that datastore.
+     * An earlier move must have finished; see {@link #redirectedTo}.
      *
      * @param target the name of a {@link DataStore}, or {@link #DEDICATED_ETCD}
      */
@@ -72,6 +73,19 @@ public abstract class DataStoreProfile implements WithDataStoreProfile {
                 : withName(Optional.of(target).filter(store -> !store.equals(DEDICATED_ETCD)))
                         .withMoveFrom(source)
                         .withEtcd(needsEtcd ? etcd() : EtcdProfile.builder().build());
+    }
+
+    /**
+     * Returns a copy that gives an unfinished move another target. If that is the source, the copy cancels the move.
+     * Condition {@code DataMoved} is false while a move is unfinished.
+     */
+    public final DataStoreProfile redirectedTo(String target) {
+        return name().orElse(DEDICATED_ETCD).equals(target)
+                ? this
+                : moveFrom()
+                        .map(source -> movedTo(source).confirmed())
+                        .orElse(this)
+                        .movedTo(target);
     }
 
     /** Returns a copy that confirms a finished move, so that the former datastore's copy of the data is deleted. */

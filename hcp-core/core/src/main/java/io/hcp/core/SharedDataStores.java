@@ -1,6 +1,7 @@
 package io.hcp.core;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.Condition;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.ErrorKind;
@@ -94,10 +95,18 @@ public final class SharedDataStores {
         if (name.equals(target)) {
             throw new InvalidSpecException(Problem.of("MoveToItself", "target", target, "name another datastore"));
         }
-        return updateEach(
-                name,
-                store -> store.name().equals(Optional.of(name)) || isLeaving(store, name),
-                store -> isLeaving(store, name) ? store : store.movedTo(target));
+        List<String> tenants = tenants(name, store -> store.name().equals(Optional.of(name)) || isLeaving(store, name));
+        for (String tenant : tenants) {
+            boolean isUnfinished = engine.get(tenant).stream()
+                    .flatMap(found -> found.status().condition(Condition.DATA_MOVED).stream())
+                    .anyMatch(condition -> condition.status() == Condition.Status.FALSE);
+            update(
+                    tenant,
+                    store -> isUnfinished
+                            ? store.redirectedTo(target)
+                            : isLeaving(store, name) ? store : store.movedTo(target));
+        }
+        return tenants;
     }
 
     /**
@@ -109,16 +118,16 @@ public final class SharedDataStores {
      */
     @CanIgnoreReturnValue
     public List<String> confirmDrain(String name) {
-        return updateEach(
-                name, store -> isLeaving(store, name), store -> isLeaving(store, name) ? store.confirmed() : store);
+        List<String> tenants = tenants(name, store -> isLeaving(store, name));
+        tenants.forEach(tenant -> update(tenant, store -> isLeaving(store, name) ? store.confirmed() : store));
+        return tenants;
     }
 
     private static boolean isLeaving(DataStoreProfile store, String name) {
         return store.moveFrom().equals(Optional.of(name));
     }
 
-    private List<String> updateEach(
-            String name, Predicate<DataStoreProfile> selected, UnaryOperator<DataStoreProfile> change) {
+    private List<String> tenants(String name, Predicate<DataStoreProfile> selected) {
         if (get(name).isEmpty()) {
             throw new HcpException(
                     ErrorKind.NOT_FOUND,
@@ -126,18 +135,18 @@ public final class SharedDataStores {
                     "use one of "
                             + list().stream().map(store -> store.spec().name()).toList());
         }
-        List<String> tenants = engine.list("").stream()
+        return engine.list("").stream()
                 .map(ControlPlane::spec)
                 .filter(tenant -> selected.test(tenant.dataStore()))
                 .map(TenantControlPlane::name)
                 .sorted()
                 .toList();
-        for (String tenant : tenants) {
-            new Updates(engine)
-                    .update(tenant, spec -> spec.withDataStore(change.apply(spec.dataStore())))
-                    .awaitReady(LONGEST_MOVE);
-        }
-        return tenants;
+    }
+
+    private void update(String tenant, UnaryOperator<DataStoreProfile> change) {
+        new Updates(engine)
+                .update(tenant, spec -> spec.withDataStore(change.apply(spec.dataStore())))
+                .awaitReady(LONGEST_MOVE);
     }
 
     /**

@@ -370,7 +370,14 @@ class ArchitectureTest {
                         "gateway",
                         "journal",
                         "engine",
-                        "datastore", "sharing", "move", "form", "record", "render", "under", "install")
+                        "datastore",
+                        "sharing",
+                        "move",
+                        "form",
+                        "record",
+                        "render",
+                        "under",
+                        "install")
                 .whereLayer("fabric")
                 .mayOnlyAccessLayers(
                         "api",

@@ -54,7 +54,7 @@ class PodsCrashE2E {
             "QuotaSteps.enforce",
             "ManifestSteps.apply",
             "DeletionSteps.takeLastSnapshot",
-"DeletionSteps.releaseCopy",
+            "DeletionSteps.releaseCopy",
             "EtcdSpaceMonitor.reclaim",
             "EtcdSteps.replaceMembers",
             "EtcdSteps.replaceStranded",
@@ -74,8 +74,15 @@ class PodsCrashE2E {
             "EtcdRestoreSteps.seed");
 
     /** The classes whose steps are killed by {@code rotation-stages}, {@code pods-histories}, {@code kamaji-crash} and {@code move-crash}. */
-    private static final Set<String> OTHER_SCENARIOS =
-            Set.of("RotationSteps", "UpgradeSteps", "AdoptionSteps", "HandBackSteps", "KamajiRemoval", "CopySteps", "MoveSteps");
+    private static final Set<String> OTHER_SCENARIOS = Set.of(
+            "RotationSteps",
+            "UpgradeSteps",
+            "AdoptionSteps",
+            "HandBackSteps",
+            "KamajiRemoval",
+            "CopySteps",
+            "FailureSteps",
+            "MoveSteps");
 
     private static final String NAMESPACE = "tenants";
     private static final String NAME = "victim";

@@ -1,5 +1,4 @@
 package io.hcp.e2e.load;
-import java.util.stream.IntStream;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.netty.channel.EventLoopGroup;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Watches of the objects that the load creates, and one of the Service {@code kubernetes}, each on its own connection. */
 final class Watches {
@@ -74,7 +74,10 @@ final class Watches {
     /** Like {@link #missing}, but an object that a watch has listed counts as received, as it does for an informer. */
     long unknown(Set<String> created) {
         return IntStream.range(0, received.size())
-                .mapToLong(i -> created.stream().filter(name -> !received.get(i).contains(name) && !listed.get(i).contains(name)).count())
+                .mapToLong(i -> created.stream()
+                        .filter(name -> !received.get(i).contains(name)
+                                && !listed.get(i).contains(name))
+                        .count())
                 .sum();
     }
 

@@ -1,6 +1,6 @@
 package io.hcp.testbed.local;
-import io.hcp.api.etcd.EtcdAddress;
 
+import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdIdentity;
 import io.hcp.api.etcd.KeyValue;

@@ -1,5 +1,4 @@
 package io.hcp.e2e.support.pods;
-import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -11,6 +10,7 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
 import io.hcp.core.Manifests;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
+import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 import io.hcp.testbed.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +40,8 @@ public final class LibraryProcess {
                 HostedControlPlanes hcp = HostedControlPlanes.on(
                         KubernetesBackend.using(client)
                                 .inNamespace(arguments[1])
-                                .etcd(new GrpcEtcdConnector()).postgresql(new JdbcPostgresqlConnector()),
+                                .etcd(new GrpcEtcdConnector())
+                                .postgresql(new JdbcPostgresqlConnector()),
                         mortal(arguments[2]))) {
             ask(hcp, arguments[3], arguments[4]);
             System.out.println("done");

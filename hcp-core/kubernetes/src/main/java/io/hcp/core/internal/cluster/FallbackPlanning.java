@@ -5,10 +5,8 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.plan.PlanKind;
-import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
-import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.rotation.RotationText;
@@ -43,9 +41,9 @@ record FallbackPlanning(
     private static final Set<ErrorKind> ROLLOUT_FAILURES =
             Set.of(ErrorKind.TIMEOUT, ErrorKind.COMPONENT_FAILED, ErrorKind.COMPONENT_UNAVAILABLE);
 
-    /** Plans with the last accepted spec, or with the stored one if only its version or its move has to wait. */
+    /** Plans with the last accepted spec, or with the stored one if only its version has to wait. */
     Optional<ClusterPlan> afterRefusal(HcpException refusal) {
-        Optional<ClusterObject> valid = waitingForOperation().or(this::waitingToMove);
+        Optional<ClusterObject> valid = waitingForOperation();
         return plan(
                 tenant -> valid.filter(checked -> checked.generation() == tenant.generation())
                         .map(checked -> checked.object("spec"))
@@ -71,29 +69,6 @@ record FallbackPlanning(
             Plan plan = planning.toReconcile(stored).plan();
             return stored.resource()
                     .filter(any -> plan.obstacles().equals(List.of(blocker.get())))
-                    .map(tenant ->
-                            TenantResource.with(tenant.object(), tenant.record().withSpec(plan.wanted())));
-        } catch (HcpException e) {
-            if (e.retryable()) {
-                throw e;
-            }
-            return Optional.empty(); // The spec is invalid, which the status already reports.
-        }
-    }
-
-    /** Returns the custom resource with its validated spec, if that spec can be applied in the source of its move. */
-    private Optional<ClusterObject> waitingToMove() {
-        if (resource.known()
-                .flatMap(tenant -> DataLocation.pendingTarget(tenant.object()))
-                .isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            StoredTenant stored = reader.read();
-            Plan plan = planning.toStay(stored, RequestedChanges.DataMove.NONE).plan();
-            return stored.resource()
-                    .filter(any -> plan.obstacles().isEmpty()
-                            && OpenAdoption.of(stored).isEmpty())
                     .map(tenant -> TenantResource.with(
                             tenant.object(), tenant.record().withSpec(stored.located(plan.wanted()))));
         } catch (HcpException e) {

@@ -51,6 +51,7 @@ import io.hcp.core.internal.cluster.etcd.StrandedMembers;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
 import io.hcp.core.internal.cluster.move.CopySteps;
+import io.hcp.core.internal.cluster.move.FailureSteps;
 import io.hcp.core.internal.cluster.move.MoveObserver;
 import io.hcp.core.internal.cluster.move.MovePlanner;
 import io.hcp.core.internal.cluster.move.MoveSteps;
@@ -218,17 +219,13 @@ final class TenantFeatures implements ManagedTenant {
         var emptyEtcd = new EmptyEtcd(b.reader, b.watch, etcd);
         PodRemoval pods = deletion.steps().pods();
 
+        var copies = new CopySteps(b.reader, connections, data, authorities, pods, emptyEtcd, b.journal);
         var moves = new MoveObserver(
                 connections,
                 new MovePlanner(
-                        new CopySteps(b.reader, connections, data, authorities, pods, emptyEtcd),
-                        new MoveSteps(
-                                b.clock,
-                                b.reader,
-                                connections,
-                                pods,
-                                planner.controlPlane().certificates(),
-                                b.journal),
+                        copies,
+                        new MoveSteps(b.clock, b.reader, connections, pods, certificates, b.journal),
+                        new FailureSteps(b.resource, b.changes, copies),
                         planner.readiness()));
         planning = new TenantPlanning(
                 b.resource, b.reader, resolver, provisioner, rotations, upgrades, moves, deletion, adopter);

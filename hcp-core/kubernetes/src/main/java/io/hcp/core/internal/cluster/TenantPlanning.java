@@ -85,7 +85,7 @@ record TenantPlanning(
     }
 
     /** Plans a reconcile of the stored spec that has {@code instead} in place of its move. */
-    ClusterPlan toStay(StoredTenant stored, DataMove instead) {
+    private ClusterPlan toStay(StoredTenant stored, DataMove instead) {
         TenantControlPlane spec = resolve(
                 PlanKind.RECONCILE,
                 stored.resource().orElseGet(resource::require).desiredSpec(),

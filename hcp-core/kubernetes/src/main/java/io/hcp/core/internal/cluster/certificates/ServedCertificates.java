@@ -47,7 +47,7 @@ public record ServedCertificates(
         boolean done = Poller.every(time, PAUSE).before(deadline).until(() -> {
             boolean first = pending.isEmpty();
             all.clear();
-            all.addAll(OutageTolerance.await(time, deadline, this::listeners));
+            all.addAll(OutageTolerance.await(time, deadline, () -> listeners(spec)));
             pending.addAll(first ? all : List.of());
             pending.removeIf(listener -> !all.contains(listener)
                     || pods.shown(listener.pod(), listener.port())
@@ -64,9 +64,11 @@ public record ServedCertificates(
         return all.stream().map(Listener::pod).distinct().count() + " pods serve their current certificates";
     }
 
-    private List<Listener> listeners() {
+    /** A tenant in a shared datastore has etcd pods only as the target of a move, and does not use them. */
+    private List<Listener> listeners(TenantControlPlane spec) {
+        boolean hasOwnEtcd = spec.dataStore().name().isEmpty();
         return workloads.pods().stream()
-                .filter(pod -> pod.isReady() && (pod.isReplica() || pod.isMember()))
+                .filter(pod -> pod.isReady() && (pod.isReplica() || (hasOwnEtcd && pod.isMember())))
                 .flatMap(ServedCertificates::listeners)
                 .toList();
     }

@@ -4,6 +4,7 @@ import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.failover.TenantPlacement;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.StatusView;
@@ -20,6 +21,7 @@ record ObjectState(
         Optional<Instant> paused,
         Optional<String> recoverFrom,
         Optional<Boolean> upgrading,
+        boolean moveFailed,
         Optional<AdoptionStage> adoption,
         TenantPlacement placement) {
     static ObjectState of(ClusterObject object) {
@@ -38,14 +40,16 @@ record ObjectState(
                 MaintenancePause.of(object),
                 object.annotation(TenantResource.RECOVER_FROM),
                 upgrading,
+                object.annotation(DataLocation.FAILED_MOVE).isPresent(),
                 AdoptionStage.of(object),
                 TenantPlacement.of(object));
     }
 
-    /** Whether a user has edited the spec or the pause, has requested an upgrade, or has cleared a failed one. */
+    /** Whether a user has edited the spec or the pause, has requested an upgrade, or has cleared a failed upgrade or move. */
     boolean hasNewRequest(ObjectState before) {
         return before.generation != generation
                 || !before.paused.equals(paused)
+                || (before.moveFailed && !moveFailed)
                 || (!before.upgrading.equals(upgrading) && upgrading.orElse(true));
     }
 

@@ -156,20 +156,11 @@ public record StoreTenants(ClusterDataStores stores, StoreObjects objects, Provi
     }
 
     /**
-     * Deletes the copy of a tenant's data that a move has left in a datastore. Does nothing if that DataStore is gone.
+     * Returns the part of a datastore in which a move has left a copy of a tenant's data. Empty if that DataStore is gone.
      *
      * @param copy the spec with that datastore
      */
-    public String wipeCopy(TenantControlPlane copy) {
-        return partOfCopy(copy).map(StorePart::wipe).orElse("the datastore is gone");
-    }
-
-    /** Like {@link #wipeCopy}, but only revokes the tenant's access. */
-    public String excludeCopy(TenantControlPlane copy) {
-        return partOfCopy(copy).map(StorePart::exclude).orElse("the datastore is gone");
-    }
-
-    private Optional<StorePart> partOfCopy(TenantControlPlane copy) {
+    public Optional<StorePart> partOfCopy(TenantControlPlane copy) {
         return copy.dataStore()
                 .name()
                 .flatMap(objects::find)

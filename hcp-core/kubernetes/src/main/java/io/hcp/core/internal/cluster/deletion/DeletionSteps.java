@@ -122,7 +122,9 @@ public record DeletionSteps(
                     TenantControlPlane copy = Stores.at(context.plannedSpec(), store);
                     StoreTenants tenants = stores.holding(context.lease()).tenants();
                     boolean retains = context.isPlanned(StepTitles.RETAIN);
-                    String evidence = retains ? tenants.excludeCopy(copy) : tenants.wipeCopy(copy);
+                    String evidence = tenants.partOfCopy(copy)
+                            .map(retains ? StorePart::exclude : StorePart::wipe)
+                            .orElse("the datastore is gone");
                     if (retains) {
                         tenants.leaveData(context.lease(), copy);
                     } else {

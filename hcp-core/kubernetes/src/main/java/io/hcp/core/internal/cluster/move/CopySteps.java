@@ -1,7 +1,10 @@
 package io.hcp.core.internal.cluster.move;
 
 import io.hcp.api.Condition;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DataStoreProfile;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.certificates.CaSteps;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
 import io.hcp.core.internal.cluster.datastore.StoreTenants;
@@ -14,10 +17,13 @@ import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.TenantReader;
+import io.hcp.core.internal.cluster.status.ClusterJournal;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.move.Revisions;
+import io.hcp.core.internal.move.SameData;
+import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.TenantKeys;
 import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
@@ -34,7 +40,8 @@ public record CopySteps(
         DataCheck data,
         CaSteps authorities,
         PodRemoval pods,
-        EmptyEtcd etcd) {
+        EmptyEtcd etcd,
+        ClusterJournal journal) {
     private static final Map<String, String> OF_ETCD = Map.of(ObjectMetadata.COMPONENT_LABEL, ObjectMetadata.ETCD);
 
     /** Returns the step that does everything for which the tenant need not stop: it leaves an empty target. */
@@ -51,15 +58,20 @@ public record CopySteps(
             reader.resource()
                     .edit(
                             lease,
-                            tenant -> DataLocation.of(tenant)
-                                    .withCopy(target)
-                                    .on(tenant)
-                                    .withAnnotation(MoveObserver.FAILED, null));
+                            tenant -> DataLocation.of(tenant).withCopy(target).on(FailedMove.removeFrom(tenant)));
             data.update(lease);
+            journal.writeNow(); // If a later spec is refused, the tenant falls back on this one, which names both
+            // datastores.
 
             etcd.etcd().images().beforeMove(moved);
             long seen = connections.queryKeys(context.spec(), TenantKeys::revision);
             String evidence = Stores.isDedicated(target) ? startEtcd(moved, seen) : tenants.admit(lease, moved.spec());
+            if (!Stores.isDedicated(target) && separatePart(context, target).isEmpty()) {
+                throw new HcpException(
+                        ErrorKind.BLOCKED,
+                        Stores.describe(target) + " is the server that already has the tenant's data",
+                        "choose another datastore");
+            }
             return connections.holding(lease).withKeys(moved.spec(), keys -> {
                 Revisions.raise(keys, seen);
                 return evidence;
@@ -88,21 +100,43 @@ public record CopySteps(
                                     context.lease(),
                                     tenant -> DataLocation.of(tenant)
                                             .withoutCopy(copy)
-                                            .on(tenant)
-                                            .withAnnotation(MoveObserver.FAILED, null));
+                                            .on(tenant));
 
                     return "nothing is left in " + Stores.describe(copy);
                 })
                 .qualified(copy);
     }
 
-    /** Returns the step that stops a dedicated etcd which has only a copy. Its volumes stay. */
+    /** Returns the step that stops a dedicated etcd which has only a copy, after a backup tool has brought it back. */
     ClusterStep stopEtcd() {
         return ClusterStep.of("stop unused etcd", Duration.ofSeconds(5), context -> {
-            requireCopy(context, DataStoreProfile.DEDICATED_ETCD);
-            pods.stopOnlyMembers(context.lease());
+            fence(context, DataStoreProfile.DEDICATED_ETCD);
             return "no member is left";
         });
+    }
+
+    /** Makes a copy accept no writes of the tenant. Its data stays. */
+    void fence(StepContext context, String copy) {
+        requireCopy(context, copy);
+        if (Stores.isDedicated(copy)) {
+            pods.stopOnlyMembers(context.lease());
+        } else {
+            separatePart(context, copy).ifPresent(StorePart::exclude);
+        }
+    }
+
+    /** Returns empty if the DataStore is gone, or if it leads to the server that has the tenant's data. */
+    private Optional<StorePart> separatePart(StepContext context, String copy) {
+        EtcdConnections holding = connections.holding(context.lease());
+        TenantControlPlane spec = context.spec();
+        // The tenant's own server admits it, so a datastore that does not is another one.
+        return holding.stores()
+                .tenants()
+                .partOfCopy(Stores.at(spec, copy))
+                .filter(part -> spec.dataStore().name().isEmpty()
+                        || part.isOthers()
+                        || !part.observe().admitted()
+                        || !holding.withKeys(spec, live -> part.keys(other -> SameData.test(live, other))));
     }
 
     private void erase(StepContext context, String copy) {
@@ -112,7 +146,7 @@ public record CopySteps(
                 Stores.isDedicated(copy) ? reader.workloads().claims() : List.of();
         requireCopy(context, copy);
         if (!Stores.isDedicated(copy)) {
-            String unused = connections.stores().holding(lease).tenants().wipeCopy(Stores.at(context.spec(), copy));
+            separatePart(context, copy).ifPresent(StorePart::wipe);
             return;
         }
         pods.stopOnlyMembers(lease);

@@ -11,6 +11,7 @@ import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.move.ObservedMoves.Pending;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges;
 import io.hcp.core.internal.cluster.provisioning.RequestedChanges.DataMove;
 import io.hcp.core.internal.cluster.record.DataLocation;
@@ -32,9 +33,6 @@ import java.util.function.Supplier;
 
 /** Finds the move that a spec asks for, checks its target, and finds the copies that no longer have a purpose. */
 public record MoveObserver(EtcdConnections connections, MovePlanner planner) {
-    /** The annotation with the target and the cause of a failed move. A reconcile does not repeat that move. */
-    static final String FAILED = "hcp.io/failed-move";
-
     /**
      * Returns the part of a plan that moves the tenant and deletes copies.
      *
@@ -48,17 +46,12 @@ public record MoveObserver(EtcdConnections connections, MovePlanner planner) {
         }
         List<String> copies = copies(spec, stored);
         TenantControlPlane source = stored.located(spec);
-        Optional<ObservedMove> move = Optional.of(Stores.of(spec))
-                .filter(target -> !target.equals(Stores.of(source)))
-                .map(target -> {
-                    List<Obstacle> blockers = Blockers.list(
-                            tenant.filter(any -> kind != PlanKind.APPLY)
-                                    .flatMap(object -> failedBefore(object, target)),
-                            otherChange(source, stored, others));
-                    return observe(
-                            kind, new Ends(source, Stores.at(spec, target), copies.contains(target)), stored, blockers);
-                });
-        return plan -> planner.plan(plan, spec, copies, move);
+        String target = Stores.of(spec);
+        Optional<Pending> pending = Optional.of(new Ends(source, Stores.at(spec, target), copies.contains(target)))
+                .filter(any -> !target.equals(Stores.of(source)))
+                .map(ends -> observe(kind, ends, stored, Blockers.list(otherChange(source, stored, others))));
+        ObservedMoves observed = new ObservedMoves(spec, copies, pending, tenant.flatMap(FailedMove::of));
+        return plan -> planner.plan(kind, plan, observed);
     }
 
     /** Returns the part of a plan that reports a failed move, if the failed plan had begun one and not switched. */
@@ -91,7 +84,7 @@ public record MoveObserver(EtcdConnections connections, MovePlanner planner) {
 
     private record Size(long keys, long revision) {}
 
-    private ObservedMove observe(PlanKind kind, Ends ends, StoredTenant stored, List<Obstacle> known) {
+    private Pending observe(PlanKind kind, Ends ends, StoredTenant stored, List<Obstacle> known) {
         String target = Stores.of(ends.target());
         List<Obstacle> blockers = new ArrayList<>(known);
         Optional<Size> size = known.isEmpty() ? size(ends.source()) : Optional.empty();
@@ -115,8 +108,7 @@ public record MoveObserver(EtcdConnections connections, MovePlanner planner) {
                     "the tenant cannot move to " + Stores.describe(target) + ": " + e.problem(),
                     e.remedy()));
         }
-        return new ObservedMove(
-                target, ends.replacesCopy(), size.map(Size::keys).orElse(0L), reEncrypts, blockers);
+        return new Pending(target, size.map(Size::keys).orElse(0L), reEncrypts, blockers);
     }
 
     private String prefix(TenantControlPlane spec) {
@@ -184,20 +176,5 @@ public record MoveObserver(EtcdConnections connections, MovePlanner planner) {
                         ErrorKind.BLOCKED,
                         problem + "keys are rotated",
                         "wait for the end of the rotation, or withdraw the old keys now"));
-    }
-
-    private static Optional<Obstacle> failedBefore(ClusterObject tenant, String target) {
-        return tenant.annotation(FAILED)
-                .filter(text -> text.startsWith(target + ": "))
-                .map(text -> failure(tenant.name(), target, text.substring(target.length() + 2)));
-    }
-
-    static Obstacle failure(String tenant, String target, String cause) {
-        return new Obstacle(
-                ErrorKind.BLOCKED,
-                "tenant \"%s\" stays in its datastore, because the move to %s has failed: %s"
-                        .formatted(tenant, Stores.describe(target), cause),
-                "set spec.dataStore back; or fix the cause, and try again with apply or: kubectl annotate tcp %s %s-"
-                        .formatted(tenant, FAILED));
     }
 }

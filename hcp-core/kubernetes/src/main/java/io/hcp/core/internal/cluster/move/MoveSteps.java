@@ -14,7 +14,6 @@ import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
-import io.hcp.core.internal.cluster.status.StatusText;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.gateway.Lease;
@@ -37,12 +36,11 @@ public record MoveSteps(
         CertificateSteps certificates,
         ClusterJournal journal) {
     static final String COPY = "copy data";
-    static final String OCCASION = "move";
 
     /** The rates and durations from which a plan predicts the downtime. Scenario {@code move} checks them. */
-    private static final int COPIED_PER_SECOND = 3_000;
+    private static final int COPIED_PER_SECOND = 1_800;
 
-    private static final int COMPARED_PER_SECOND = 8_000;
+    private static final int COMPARED_PER_SECOND = 3_000;
     private static final Duration STOP = Duration.ofSeconds(3);
     private static final Duration START = Duration.ofSeconds(12);
 
@@ -58,7 +56,7 @@ public record MoveSteps(
                             context.lease(), Map.of(ObjectMetadata.COMPONENT_LABEL, ObjectMetadata.CONTROL_PLANE));
                     return pods.stopReplicas(context.lease(), true);
                 })
-                .qualified(OCCASION);
+                .qualified(StepIds.MOVE);
     }
 
     ClusterStep copy(long keys) {
@@ -144,16 +142,6 @@ public record MoveSteps(
                     certificates.issue(context, context.record());
                     return context.applyAll(context.desired().controlPlane());
                 })
-                .qualified(OCCASION);
-    }
-
-    /** Returns the step that keeps reconciles from repeating a failed move, and then fails with its cause. */
-    ClusterStep reportFailure(String target, HcpException failure) {
-        return ClusterStep.of("report failed move", Duration.ofMillis(100), context -> {
-            String cause = StatusText.cut(failure.problem() + " (" + failure.remedy() + ")");
-            reader.resource()
-                    .edit(context.lease(), tenant -> tenant.withAnnotation(MoveObserver.FAILED, target + ": " + cause));
-            throw MoveObserver.failure(reader.names().tenant(), target, cause).asException();
-        });
+                .qualified(StepIds.MOVE);
     }
 }

@@ -15,5 +15,10 @@ public final class StepIds {
     public static final String ROLL_CONTROL_PLANE = "roll control plane";
     public static final String AWAIT_ROLLOUT = "await rollout";
 
+    /** The qualifier of the steps that a move repeats, and the id of its wait for the replicas. */
+    public static final String MOVE = "move";
+
+    public static final String AWAIT_ROLLOUT_OF_MOVE = AWAIT_ROLLOUT + " (" + MOVE + ")";
+
     private StepIds() {}
 }

@@ -198,7 +198,8 @@ public record TenantObserver(
                 || last.map(JournalEntry::operation)
                         .filter(operation -> Refusal.is(operation)
                                 || operation.steps().stream()
-                                        .anyMatch(step -> step.id().equals(StepIds.AWAIT_ROLLOUT)
+                                        .anyMatch(step -> (step.id().equals(StepIds.AWAIT_ROLLOUT)
+                                                        || step.id().equals(StepIds.AWAIT_ROLLOUT_OF_MOVE))
                                                 && step.state() != StepState.DONE))
                         .isPresent();
     }

@@ -31,6 +31,9 @@ import java.util.stream.Stream;
 public record DataLocation(String store, List<String> copies, long counter, Optional<Instant> movedAt) {
     public static final String ANNOTATION = "hcp.io/data-location";
 
+    /** The annotation with the target and the cause of a failed move. The user removes it to try again. */
+    public static final String FAILED_MOVE = "hcp.io/failed-move";
+
     /** The status field with {@link #store}. The CRD's rule for changes of the datastore reads it. */
     public static final String STATUS_FIELD = "dataStore";
 

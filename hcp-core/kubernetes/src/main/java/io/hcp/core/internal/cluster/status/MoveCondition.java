@@ -25,7 +25,7 @@ final class MoveCondition {
                                 Condition.DATA_MOVED,
                                 Condition.Status.TRUE,
                                 "AwaitingConfirmation",
-                                "%s; %s keeps an outdated copy until spec.dataStore.moveFrom is removed"
+                                "%s; %s may keep an outdated copy until spec.dataStore.moveFrom is removed"
                                         .formatted(place, Stores.describe(source)))));
     }
 }

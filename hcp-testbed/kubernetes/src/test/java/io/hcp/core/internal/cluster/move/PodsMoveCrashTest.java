@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.record.DataLocation;
+import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.testbed.fake.Crashed;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
@@ -27,6 +28,11 @@ class PodsMoveCrashTest extends MovingPods {
             editTo(moving(from, to));
             killed = reconcileUntil(write);
             String location = DataLocation.of(object(OWN)).store();
+            if (location.equals(to)) {
+                // A refused spec falls back on the last one, which must name the target.
+                assertThat(LastSpec.of(object(OWN)).map(Object::toString))
+                        .hasValueSatisfying(spec -> assertThat(spec).contains("moveFrom"));
+            }
             boolean serves = !world.apiServers().ready("acme").isEmpty();
             if (serves) {
                 assertServesFrom(location);

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.testbed.cluster.SharingWorld;
 import java.util.List;
@@ -154,6 +156,78 @@ class PodsMoveRemediesTest extends MovingPods {
 
         assertSettledIn(POSTGRESQL);
         assertThat(stored(POSTGRESQL)).contains("written later");
+    }
+
+    @Test
+    void apply_copyInASecondDataStoreOfTheTargetsServer_keepsTheData() {
+        createIn(SHARED, PLAIN);
+        failToMove();
+        with(hcp -> hcp.apply(hcp.dataStore(POSTGRESQL).orElseThrow().spec().withName("alias")));
+
+        apply(moving(SHARED, "alias"));
+
+        assertSettledIn(POSTGRESQL);
+    }
+
+    @Test
+    void drain_afterAFailure_usesTheNewTarget() {
+        createIn(SHARED, PLAIN);
+        failToMove();
+
+        with(hcp -> hcp.sharedDataStores().drain(SHARED, DEDICATED_ETCD));
+
+        assertSettledIn(DEDICATED_ETCD);
+    }
+
+    @Test
+    void otherChanges_afterAFailedMove_areAppliedInTheSource() {
+        createIn(SHARED, PLAIN);
+        failToMove();
+
+        with(hcp -> {
+            hcp.update("acme", t -> t.withControlPlane(p -> p.replicas(3))).awaitReady(LIMIT);
+            hcp.rotations()
+                    .start("acme", Rotation.builder().revoke(true).build())
+                    .await(LIMIT);
+        });
+
+        assertServesFrom(SHARED);
+        assertThat(world.apiServers().ready("acme")).hasSize(3);
+        assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).contains("hcp.io/failed-move");
+    }
+
+    @Test
+    void reconcile_newVersionAndDatastoreFromGit_upgradesAndThenMoves() {
+        createIn(SHARED, PLAIN);
+        editTo(moving(SHARED, POSTGRESQL));
+        edit(OWN, resource -> resource.with("1.36.3", "spec", "kubernetes", "version"));
+
+        reconcile();
+        assertServesFrom(SHARED);
+        reconcile();
+
+        assertSettledIn(POSTGRESQL);
+        assertThat(object(OWN).text("status", "version")).contains("1.36.3");
+    }
+
+    @Test
+    void apply_moveBackFailsAndIsReverted_leavesOneWritableDatastoreAndNoFailure() {
+        createIn(SHARED, PLAIN);
+        apply(moving(SHARED, POSTGRESQL));
+        write(POSTGRESQL, "x".repeat(2_000));
+        world.etcd().requestLimit(1_500);
+        String unused = refused(ErrorKind.BLOCKED, () -> apply(moving(POSTGRESQL, SHARED)));
+
+        apply(moving(SHARED, POSTGRESQL));
+
+        assertSettledIn(POSTGRESQL);
+        assertThat(object(OWN).annotation(DataLocation.FAILED_MOVE)).isEmpty();
+    }
+
+    private void failToMove() {
+        world.pods().lackImages(image -> image.contains("kine"));
+        String unused = refused(ErrorKind.BLOCKED, () -> apply(moving(SHARED, POSTGRESQL)));
+        world.pods().lackImages(image -> false);
     }
 
     private static String invalid(Runnable call) {
