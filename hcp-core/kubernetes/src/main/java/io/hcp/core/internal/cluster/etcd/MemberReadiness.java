@@ -3,7 +3,7 @@ package io.hcp.core.internal.cluster.etcd;
 import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.rollout.Diagnosis;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -31,7 +31,9 @@ public record MemberReadiness(
      * not say otherwise.
      */
     public void update(Lease lease) {
-        boolean served = resource.known().filter(TenantResource::isBootstrapped).isPresent();
+        boolean served = resource.known()
+                .filter(tenant -> tenant.isBootstrapped() && DataLocation.hasOwnEtcd(tenant.object()))
+                .isPresent();
         etcd().filter(set -> served && (isReported() || (set.replicas() > 1 && !set.isReady())))
                 .ifPresent(set -> publish(lease, set));
     }

@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.gateway.Watcher;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.snapshot.Schedules;
@@ -47,7 +48,7 @@ public final class ClusterMonitor implements FleetMonitor, Watcher {
     private final Map<String, DataStoreState> stores = new ConcurrentSkipListMap<>();
     private volatile UnderCluster.Following following = () -> {};
 
-    private record Tenant(String id, TenantSummary summary) {}
+    private record Tenant(String id, TenantSummary summary, boolean hasOwnEtcd) {}
 
     /** A tenant is identified by name and id, because a later tenant may get the same name. */
     private record Snapshot(List<String> tenant, Instant takenAt) {}
@@ -86,7 +87,10 @@ public final class ClusterMonitor implements FleetMonitor, Watcher {
         if (kind.equals(Kind.TENANT)) {
             tenants.put(
                     object.name(),
-                    new Tenant(AssignedFields.tenantId(object).orElse(""), ClusterDirectory.summary(object)));
+                    new Tenant(
+                            AssignedFields.tenantId(object).orElse(""),
+                            ClusterDirectory.summary(object),
+                            DataLocation.hasOwnEtcd(object)));
         } else if (kind.equals(Kind.SNAPSHOT)) {
             List<String> tenant = List.of(
                     new Request(object).tenant(),
@@ -141,7 +145,7 @@ public final class ClusterMonitor implements FleetMonitor, Watcher {
                                     replicas.getOrDefault(
                                             name,
                                             TenantState.of(tenant.summary()).replicas()),
-                                    Optional.ofNullable(members.get(name)),
+                                    Optional.ofNullable(members.get(name)).filter(any -> tenant.hasOwnEtcd()),
                                     Optional.ofNullable(newest.get(List.of(name, tenant.id()))),
                                     Optional.ofNullable(overdue.get(name)));
                         })

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.move;
 
-import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DataStoreProfile;
@@ -156,8 +155,6 @@ public record CopySteps(
         Stream.of(Kind.SERVICE, Kind.SECRET)
                 .flatMap(kind -> reader.objects().listMetadata(kind, labels).stream())
                 .forEach(object -> reader.cache().delete(lease, object));
-        etcd.etcd().status().removeCondition(lease, Condition.DATASTORE_MEMBERS_READY);
-        etcd.etcd().status().removeCondition(lease, Condition.DATASTORE_HAS_SPACE);
     }
 
     private void requireCopy(StepContext context, String store) {

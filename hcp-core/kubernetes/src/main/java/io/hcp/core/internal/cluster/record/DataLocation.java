@@ -69,6 +69,11 @@ public record DataLocation(String store, List<String> copies, long counter, Opti
         return source(tenant).isPresent() || stored(tenant).isPresent();
     }
 
+    /** Returns whether the tenant's data is in a dedicated etcd. Other tenants may have one that holds only a copy. */
+    public static boolean hasOwnEtcd(ClusterObject tenant) {
+        return Stores.isDedicated(of(tenant).store);
+    }
+
     /** Returns the datastore that the spec asks for. */
     public static String desired(ClusterObject tenant) {
         return tenant.text(SPEC, GROUP, "name").orElse(DEDICATED_ETCD);

@@ -7,7 +7,6 @@ import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.view.PodView;
-import io.hcp.core.internal.spec.value.Stores;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,9 +51,7 @@ public final class RedundancyCondition {
     }
 
     private static long members(ClusterObject merged) {
-        return Stores.isDedicated(DataLocation.of(merged).store())
-                ? merged.number("spec", "dataStore", "etcd", "members")
-                : 0;
+        return DataLocation.hasOwnEtcd(merged) ? merged.number("spec", "dataStore", "etcd", "members") : 0;
     }
 
     private static Condition ofReadyPods(ClusterObject merged, List<PodView> ready) {

@@ -7,6 +7,7 @@ import io.hcp.api.progress.OperationState;
 import io.hcp.api.progress.StepState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.StepIds;
+import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.StatusView;
@@ -72,6 +73,9 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
                 Condition.SECRETS_ISOLATED));
         if (stalled || !object.objects("spec", "addons", "manifests").isEmpty()) {
             types.add(Condition.MANIFESTS_APPLIED);
+        }
+        if (!DataLocation.hasOwnEtcd(object)) { // It may have had one before a move.
+            types.removeAll(List.of(Condition.DATASTORE_HAS_SPACE, Condition.DATASTORE_MEMBERS_READY));
         }
         for (String type : types) {
             Optional.ofNullable(facts.found().get(type))
