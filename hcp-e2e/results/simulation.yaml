@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "2d1ec183"
-inputs: "1e5fd480a130e87d"
+commit: "e1cae3b8"
+inputs: "9ed17cbdfb190cfc"
 date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 361
+seconds: 485
 figures:
-- "129 random histories ran in 6 minutes, and violated 0 invariants"
+- "113 random histories ran in 8 minutes, and violated 0 invariants"
 problems: []
