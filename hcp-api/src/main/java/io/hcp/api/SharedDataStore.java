@@ -66,7 +66,8 @@ public interface SharedDataStore {
     /**
      * Writes an encrypted snapshot of a whole shared etcd, including its users and roles, while etcd keeps serving. The
      * snapshot contains all writes made before the call. It is meant for disaster recovery after the loss of all
-     * members; to back up one tenant, use {@link ControlPlane#snapshot}.
+     * members; to back up one tenant, use {@link ControlPlane#snapshot}. The snapshot of a managed etcd has all keys except
+     * events, and no users, because a restore creates them.
      *
      * @param target receives the snapshot, and is closed at the end. After a failure, its content is unreadable
      * @param recipient the age public key to encrypt for, starting with {@code age1}

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /**
- * The spec of a datastore that several tenants share: an existing etcd, an existing PostgreSQL server, or a PostgreSQL
- * cluster that the library creates. Each tenant gets its own key prefix or database, which other tenants cannot access.
+ * The spec of a datastore that several tenants share: an etcd or a PostgreSQL server, which either exists or is
+ * created by the library. Each tenant gets its own key prefix or database, which other tenants cannot access.
  * A tenant selects the datastore with {@link DataStoreProfile#name()}. Immutable and thread-safe.
  *
  * <pre>{@code
@@ -24,7 +24,7 @@ public abstract class DataStore implements WithDataStore {
     DataStore() {}
 
     /**
-     * Returns a new builder. {@code name} is required, and so is one of {@code etcd}, {@code postgresql} and
+     * Returns a new builder. {@code name} is required, and so is one of {@code etcd}, {@code managedEtcd}, {@code postgresql} and
      * {@code cloudNativePg}.
      */
     public static Builder builder() {
@@ -36,6 +36,9 @@ public abstract class DataStore implements WithDataStore {
 
     /** The endpoints and credentials of an existing etcd. */
     public abstract Optional<SharedEtcd> etcd();
+
+    /** The etcd to create. It is deleted, with its data, when this datastore is deleted. */
+    public abstract Optional<ManagedEtcd> managedEtcd();
 
     /** The address and credentials of an existing PostgreSQL server. */
     public abstract Optional<SharedPostgresql> postgresql();
@@ -56,6 +59,14 @@ public abstract class DataStore implements WithDataStore {
             SharedEtcd.Builder builder = SharedEtcd.builder();
             etcd.accept(builder);
             return etcd(builder.build());
+        }
+
+        /** Sets {@link DataStore#managedEtcd()} to a value built from scratch, replacing any earlier value. */
+        @CanIgnoreReturnValue
+        public Builder managedEtcd(Consumer<ManagedEtcd.Builder> etcd) {
+            ManagedEtcd.Builder builder = ManagedEtcd.builder();
+            etcd.accept(builder);
+            return managedEtcd(builder.build());
         }
 
         /** Sets {@link DataStore#postgresql()} to a value built from scratch, replacing any earlier value. */

@@ -64,7 +64,11 @@ public final class DataStoreFile {
      * @throws InvalidSpecException if the identity is malformed
      */
     public DataStoreSnapshot verify() {
-        return DatabaseCopy.read(source, OutputStream.nullOutputStream());
+        return DatabaseCopy.verify(source);
+    }
+
+    SnapshotSource source() {
+        return source;
     }
 
     /**

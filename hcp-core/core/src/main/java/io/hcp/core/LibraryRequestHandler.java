@@ -1,4 +1,8 @@
 package io.hcp.core;
+import io.hcp.api.SharedDataStore;
+import io.hcp.api.DataStoreSnapshot;
+import io.hcp.core.internal.snapshotstore.SnapshotName;
+import java.nio.file.Path;
 
 import io.hcp.api.ControlPlane;
 import io.hcp.api.Operation;
@@ -37,6 +41,29 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
     }
 
     @Override
+    public WrittenStore snapshotDataStore(String store, String recipient) {
+        SharedDataStore found = hcp.sharedDataStores()
+                .get(store)
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.NOT_FOUND, "datastore \"" + store + "\" does not exist", "specify an existing datastore"));
+        SnapshotDirectory.Stored<DataStoreSnapshot> file =
+                snapshots().store(target -> found.snapshot(target, recipient), SnapshotName::of);
+        return new WrittenStore(file.name(), file.about(), file.digest());
+    }
+
+    @Override
+    public void restoreDataStore(
+            String store, String file, String identity, Optional<String> digest, String id, Runnable confirm) {
+        DataStoreSnapshot unused = snapshots().withFile(file, path -> hcp.sharedDataStores()
+                .restore(store, open(path, identity, digest, confirm).source(), id));
+    }
+
+    private static SnapshotFile open(Path file, String identity, Optional<String> digest, Runnable confirm) {
+        SnapshotFile snapshot = SnapshotFile.of(file, identity).confirmedBy(confirm);
+        return digest.map(snapshot::withDigest).orElse(snapshot);
+    }
+
+    @Override
     public void delete(String file) {
         snapshots().delete(file);
     }
@@ -44,11 +71,8 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
     @Override
     public Operation restore(String tenant, String file, String identity, Optional<String> digest, Runnable confirm) {
         return snapshots()
-                .restore(hcp, tenant, file, path -> {
-                    SnapshotFile snapshot = SnapshotFile.of(path, identity).confirmedBy(confirm);
-                    return digest.map(snapshot::withDigest).orElse(snapshot);
-                })
-                .operation()
+                .restore(hcp, tenant, file, path -> open(path, identity, digest, confirm))
+.operation()
                 .orElseThrow();
     }
 

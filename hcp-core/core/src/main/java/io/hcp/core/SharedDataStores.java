@@ -1,4 +1,7 @@
 package io.hcp.core;
+import java.util.UUID;
+import io.hcp.api.DataStoreSnapshot;
+import io.hcp.core.internal.snapshot.SnapshotSource;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.Condition;
@@ -45,6 +48,8 @@ public final class SharedDataStores {
      * and idempotent. The spec is stored only after a connection test. The datastore must be available, accept the
      * credentials in the {@code administrator} and {@code signer} secrets, isolate tenants from each other, and hold
      * the data of the tenants that already use it.
+     *
+     * <p>A managed etcd or a CloudNativePG cluster is created or changed after its spec is stored, and the call waits for it.
      *
      * <p>On the local backend, a secret is a directory below {@code secrets} in the data directory, with one file per
      * entry, and {@link LocalOptions#etcd} sets the etcd connector. On the Kubernetes backend, the Secrets and the
@@ -150,7 +155,25 @@ public final class SharedDataStores {
     }
 
     /**
-     * Unregisters a shared datastore. The datastore itself is not changed, except that a PostgreSQL cluster created by
+     * Replaces all data of a managed etcd with that of a snapshot of it. Blocking. The writes of all its tenants since the
+     * snapshot are lost, and their APIs fail until the call has finished. After an interruption, call it again.
+     *
+     * @return the snapshot's metadata
+     * @throws HcpException before anything is changed: with kind {@code NOT_FOUND} if the datastore does not exist,
+     *     {@code UNSUPPORTED} if it is not a managed etcd, {@code SNAPSHOT_UNREADABLE}, or {@code LOCKED} while another
+     *     process changes the datastore
+     */
+    @CanIgnoreReturnValue
+    public DataStoreSnapshot restore(String name, DataStoreFile snapshot) {
+        return restore(name, snapshot.source(), UUID.randomUUID().toString());
+    }
+
+    DataStoreSnapshot restore(String name, SnapshotSource snapshot, String id) {
+        return backend.restore(name, snapshot, id);
+    }
+
+    /**
+     * Unregisters a shared datastore. The datastore itself is not changed, except that a PostgreSQL cluster or etcd created by
      * {@link #apply} is deleted with its volumes.
      *
      * @throws HcpException with kind {@code BLOCKED} if tenants use the datastore or data kept from deleted tenants

@@ -1,4 +1,5 @@
 package io.hcp.core;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
@@ -208,7 +209,7 @@ public final class SnapshotBucket extends SnapshotPlace {
      */
     public SnapshotSchedule scheduleDataStores(HostedControlPlanes hcp, String recipient, Duration interval, int keep) {
         Supplier<List<SnapshotSchedule.Subject>> stores = () -> hcp.dataStores().stream()
-                .filter(store -> store.spec().etcd().isPresent())
+                .filter(store -> !StoreServer.isSql(store.spec()))
                 .map(store -> new SnapshotSchedule.Subject(
                         SnapshotName.ofDataStore(store.spec().name()),
                         Optional.empty(),
@@ -229,10 +230,8 @@ public final class SnapshotBucket extends SnapshotPlace {
     }
 
     @Override
-    Written keep(SnapshotShelf.Writer writer, SnapshotName.Purpose purpose) {
-        SnapshotDirectory.Stored<TenantSnapshot> sent =
-                uploads.send(writer::write, taken -> SnapshotName.of(taken, purpose));
-        return new Written(sent.name(), sent.about(), sent.digest());
+    <T> SnapshotDirectory.Stored<T> store(SnapshotDirectory.Content<T> content, Function<T, String> naming) {
+        return uploads.send(content, naming);
     }
 
     @Override
@@ -305,10 +304,10 @@ public final class SnapshotBucket extends SnapshotPlace {
     }
 
     @Override
-    TenantSnapshot verify(String name, String identity) {
+    <T> T withFile(String name, Function<Path, T> work) {
         Path file = fetch(name);
         try {
-            return SnapshotFile.of(file, identity).verify();
+            return work.apply(file);
         } finally {
             boolean unused = file.toFile().delete();
         }

@@ -82,11 +82,6 @@ public final class SnapshotDirectory extends SnapshotPlace {
         return "SnapshotDirectory[" + directory + "]";
     }
 
-    @Override
-    Written keep(SnapshotShelf.Writer writer, SnapshotName.Purpose purpose) {
-        Stored<TenantSnapshot> file = store(writer::write, taken -> SnapshotName.of(taken, purpose));
-        return new Written(file.name(), file.about(), file.digest());
-    }
 
     /** Writes a tenant or datastore snapshot, and returns its metadata. */
     interface Content<T> {
@@ -96,6 +91,7 @@ public final class SnapshotDirectory extends SnapshotPlace {
     /** The name, metadata and digest of a snapshot file that was written. */
     record Stored<T>(String name, T about, String digest) {}
 
+    @Override
     <T> Stored<T> store(Content<T> content, Function<T, String> naming) {
         PrivateFiles.createDirectories(directory);
         files().filter(SnapshotDirectory::isAbandoned).forEach(SnapshotDirectory::delete);
@@ -191,8 +187,8 @@ public final class SnapshotDirectory extends SnapshotPlace {
     }
 
     @Override
-    TenantSnapshot verify(String name, String identity) {
-        return SnapshotFile.of(find(name), identity).verify();
+    <T> T withFile(String name, Function<Path, T> work) {
+        return work.apply(find(name));
     }
 
     @Override

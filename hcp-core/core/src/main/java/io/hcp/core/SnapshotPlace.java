@@ -20,16 +20,22 @@ abstract class SnapshotPlace {
     /** Throws with kind {@code NOT_FOUND} if it is known without a request that the snapshot is missing. */
     void requireStored(String name) {}
 
-    abstract TenantSnapshot verify(String name, String identity);
+    final TenantSnapshot verify(String name, String identity) {
+        return withFile(name, file -> SnapshotFile.of(file, identity).verify());
+    }
+
+    /** Runs work with the file of a snapshot, which may be a temporary copy. */
+    abstract <T> T withFile(String name, Function<Path, T> work);
 
     abstract SnapshotSchedule schedule(HostedControlPlanes hcp, String recipient, Duration interval, int keep);
 
-    /**
-     * Stores a snapshot. An interrupted write leaves nothing that looks like a complete snapshot.
-     *
-     *
-     */
-    abstract Written keep(SnapshotShelf.Writer writer, SnapshotName.Purpose purpose);
+    /** Stores a snapshot. An interrupted write leaves nothing that looks like a complete snapshot. */
+    abstract <T> SnapshotDirectory.Stored<T> store(SnapshotDirectory.Content<T> content, Function<T, String> naming);
+
+    final Written keep(SnapshotShelf.Writer writer, SnapshotName.Purpose purpose) {
+        SnapshotDirectory.Stored<TenantSnapshot> file = store(writer::write, taken -> SnapshotName.of(taken, purpose));
+        return new Written(file.name(), file.about(), file.digest());
+    }
 
     /**
      * Lists the complete snapshots of the tenant with this name, including those of deleted tenants that had the same

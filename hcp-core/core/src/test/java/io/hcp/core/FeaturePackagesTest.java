@@ -29,7 +29,7 @@ class FeaturePackagesTest {
             .importPackages(ROOT);
     private static final Set<String> BASE = Set.of(
             "form", "view", "gateway", "fabric", "crd", "install", "render", "record", "pki", "plan", "request",
-            "state", "status", "step", "rollout");
+            "state", "status", "step", "rollout", "members");
 
     /** The types that a feature offers to other features. All its other types are internal. */
     private static final Map<String, String> EXPORTS = Map.ofEntries(
@@ -48,7 +48,7 @@ class FeaturePackagesTest {
                     "ChosenNames EgressChoice EndpointPlanner EndpointSteps PublishedEndpoint ServiceState"),
             Map.entry(
                     "etcd",
-                    "EmptyEtcd EtcdConnections EtcdPlanner EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness ObservedMembers StrandedMembers UnreadyMembers VolumeBlockers"),
+                    "EmptyEtcd EtcdConnections EtcdPlanner EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness StrandedMembers UnreadyMembers VolumeBlockers"),
             Map.entry("failover", "NodeFailover ReplicaSpread TenantPlacement"),
             Map.entry("manifests", "ManifestSteps"),
             Map.entry("operation", "ChangeRequests Requests"),

@@ -1,4 +1,6 @@
 package io.hcp.testbed.fake;
+import java.util.function.Consumer;
+import io.hcp.api.Installation.Change;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -117,12 +119,20 @@ final class FakeDataStores implements DataStores {
 
     @Override
     public void make(DataStore spec) {
+        if (spec.managedEtcd().isPresent()) {
+            throw noManagedEtcd();
+        }
         spec.cloudNativePg().ifPresent(cluster -> {
             throw new HcpException(
                     ErrorKind.UNSUPPORTED,
                     "the local backend cannot create a PostgreSQL cluster",
                     "use the kubernetes backend, or point the DataStore at an existing PostgreSQL server");
         });
+    }
+
+    @Override
+    public void replaceData(DataStore spec, String id, Consumer<EtcdClient> fill) {
+        throw noManagedEtcd();
     }
 
     @Override
@@ -134,6 +144,13 @@ final class FakeDataStores implements DataStores {
                     "authorities of " + store.name(),
                     store.postgresql().isPresent());
         });
+    }
+
+    private static HcpException noManagedEtcd() {
+        return new HcpException(
+                ErrorKind.UNSUPPORTED,
+                "a managed etcd is not simulated for the local backend",
+                "use the simulated under cluster, or real processes");
     }
 
     private void requireSecret(String name) {

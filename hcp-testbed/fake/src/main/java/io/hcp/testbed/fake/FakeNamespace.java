@@ -107,4 +107,8 @@ public final class FakeNamespace {
     public void failImagePulls(Predicate<String> images) {
         world.pods().lackImages(images);
     }
+
+    UnderWorld world() {
+        return world;
+    }
 }

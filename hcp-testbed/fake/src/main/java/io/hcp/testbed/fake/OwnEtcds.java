@@ -132,7 +132,7 @@ final class OwnEtcds {
         if (started && seeds) {
             volumes.at(host)
                     .filter(etcd -> etcd.settled().revision() < Long.parseLong(first.group(1)))
-                    .ifPresent(etcd -> etcd.laterBy(Long.parseLong(first.group(1))));
+                    .ifPresent(etcd -> etcd.forgetAndGoOn(Long.parseLong(first.group(1))));
         }
         return started;
     }

@@ -1,4 +1,5 @@
 package io.hcp.testbed.cluster;
+import io.hcp.e2e.support.operator.Instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -85,6 +86,17 @@ public abstract class RequestedPods extends MaintainedPods {
             } catch (IOException | NoSuchAlgorithmException e) {
                 throw new IllegalStateException(e);
             }
+        }
+
+        @Override
+        public WrittenStore snapshotDataStore(String store, String recipient) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void restoreDataStore(
+                String store, String file, String identity, Optional<String> digest, String id, Runnable confirm) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

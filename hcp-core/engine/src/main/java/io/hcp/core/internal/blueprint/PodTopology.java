@@ -355,6 +355,11 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
         return url(host(etcdService, member), PORTS.etcdPeer());
     }
 
+    /** Returns the URL at which pods in the namespace reach an etcd member. The parameters are those of {@link #peerUrl}. */
+    public static String clientUrl(String etcdService, String member) {
+        return url(host(etcdService, member), PORTS.etcdClient());
+    }
+
     private static String url(String host, int port) {
         return "https://" + host + ":" + port;
     }

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.datastore;
+import io.hcp.core.internal.spec.value.EtcdVersions;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -28,16 +29,6 @@ import java.util.regex.Pattern;
  * requests.
  */
 public final class EtcdIsolationCheck {
-    /**
-     * Maps each etcd 3.x minor version to its first patch release without known authorization bypasses. These releases
-     * fix CVE-2026-33343, CVE-2026-33413 and GHSA-xg4h-6gfc-h4m8. Earlier minor versions lack some of the fixes, and
-     * later minor versions have them all.
-     */
-    private static final Map<Integer, Integer> FIRST_SAFE = Map.of(5, 33, 6, 14, 7, 1);
-
-    private static final int EARLIEST_MINOR = 5;
-    private static final Pattern VERSION = Pattern.compile("3\\.(\\d+)\\.(\\d+).*");
-
     /**
      * The number of uncompacted revisions above which auto-compaction is assumed to be off. A thousand idle tenants
      * create fewer revisions in an hour, which is the longest common compaction interval.
@@ -71,11 +62,11 @@ public final class EtcdIsolationCheck {
         }
         Map<URI, MemberStatus> members = statuses(etcd, endpoints);
         members.forEach((endpoint, member) -> {
-            if (!isSafe(member.version())) {
+            if (!EtcdVersions.isSafe(member.version())) {
                 blockers.add(blocker(
                         "etcd " + member.version() + " at " + endpoint
                                 + " has known vulnerabilities that let a tenant access other tenants' data",
-                        "upgrade it to 3.5.33, 3.6.14, 3.7.1 or a later release"));
+                        "upgrade it to " + EtcdVersions.SAFE + " or a later release"));
             }
         });
         etcd.cluster().alarms().stream().map(EtcdIsolationCheck::blocker).forEach(blockers::add);
@@ -124,15 +115,6 @@ public final class EtcdIsolationCheck {
             }
         }
         return members;
-    }
-
-    private static boolean isSafe(String version) {
-        Matcher parts = VERSION.matcher(version);
-        if (!parts.matches()) {
-            return false;
-        }
-        int minor = Integer.parseInt(parts.group(1));
-        return minor >= EARLIEST_MINOR && Integer.parseInt(parts.group(2)) >= FIRST_SAFE.getOrDefault(minor, 0);
     }
 
     private static boolean remembers(EtcdClient etcd, long revision) {

@@ -58,9 +58,9 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
      * Returns the connection settings for a tenant's API servers: endpoints, trusted CAs, and the tenant's password if
      * it has one.
      */
-    public StoreAddress address(DataStore spec, String tenantId) {
+    public StoreAddress address(DataStore spec, String tenantId, List<String> endpoints) {
         return new StoreAddress(
-                StoreServer.of(spec).endpoints(),
+                endpoints,
                 trustBundle(spec),
                 StoreServer.isSql(spec),
                 verifiesHostname(spec),
@@ -68,7 +68,9 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
     }
 
     private String trustBundle(DataStore spec) {
-        return serverCa(spec).orElseGet(() -> administrator(spec)).apply("ca.crt");
+        return spec.managedEtcd().isPresent()
+                ? secrets.entries(StoreServer.membersAuthority(spec.name())).apply("tls.crt")
+                : serverCa(spec).orElseGet(() -> administrator(spec)).apply("ca.crt");
     }
 
     private Optional<UnaryOperator<String>> serverCa(DataStore spec) {
@@ -99,12 +101,16 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
 
     private UnaryOperator<String> administrator(DataStore spec) {
         StoreServer server = StoreServer.of(spec);
-        return server.administrator().map(secrets::entries).orElseGet(() -> temporaryCredential(server.signer()));
+        return spec.managedEtcd().isPresent()
+                ? temporaryCredential(StoreServer.membersAuthority(spec.name()), EtcdFounding.ROOT)
+                : server.administrator()
+                        .map(secrets::entries)
+                        .orElseGet(() -> temporaryCredential(server.signer(), ADMINISTRATOR));
     }
 
-    /** Issues a short-lived administrator certificate from the signer CA, so that none has to be stored and renewed. */
-    private UnaryOperator<String> temporaryCredential(String signer) {
-        Credential credential = DataStoreAuthority.lend(secrets.authority(signer), ADMINISTRATOR)
+    /** Issues a short-lived administrator certificate from a CA, so that none has to be stored and renewed. */
+    private UnaryOperator<String> temporaryCredential(String signer, String user) {
+        Credential credential = DataStoreAuthority.lend(secrets.authority(signer), user)
                 .issue(CREDENTIAL_VALIDITY, clock);
         Map<String, String> entries = Map.of(
                 "ca.crt", secrets.entries(signer).apply("tls.crt"),
@@ -113,25 +119,20 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
         return entry -> Objects.requireNonNull(entries.get(entry));
     }
 
-    /** Connects to a shared etcd as its administrator. The caller closes the client. */
-    public EtcdClient connect(DataStore spec) {
+    /** Returns the settings with which the administrator connects to a shared etcd at these endpoints. */
+    public EtcdAddress asAdministrator(DataStore spec, List<URI> endpoints) {
         UnaryOperator<String> administrator = administrator(spec);
-        return connect(
-                spec,
+        return EtcdAddress.of(
+                endpoints,
                 administrator.apply("ca.crt"),
                 new EtcdIdentity(administrator.apply("tls.crt"), administrator.apply("tls.key")));
     }
 
-    /** Connects to a shared etcd as a tenant, with a temporary certificate. The caller closes the client. */
-    public EtcdClient connect(DataStore spec, String tenantId) {
+    /** Like {@link #asAdministrator}, for a tenant with a temporary certificate. */
+    public EtcdAddress asTenant(DataStore spec, String tenantId, List<URI> endpoints) {
         Credential credential = authority(spec, tenantId).issue(CREDENTIAL_VALIDITY, clock);
-        return connect(spec, trustBundle(spec), new EtcdIdentity(credential.certificatePem(), credential.keyPem()));
-    }
-
-    private EtcdClient connect(DataStore spec, String trustBundle, EtcdIdentity identity) {
-        List<URI> endpoints =
-                StoreServer.of(spec).endpoints().stream().map(URI::create).toList();
-        return connect(EtcdAddress.of(endpoints, trustBundle, identity));
+        return EtcdAddress.of(
+                endpoints, trustBundle(spec), new EtcdIdentity(credential.certificatePem(), credential.keyPem()));
     }
 
     /** Reads the administrator's current credentials for a PostgreSQL server. */

@@ -1,4 +1,6 @@
 package io.hcp.core.internal.datastore;
+import java.util.stream.IntStream;
+import io.hcp.core.internal.blueprint.PodTopology;
 
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.PostgresqlLogin;
@@ -18,6 +20,13 @@ import java.util.Optional;
 public record StoreServer(String field, List<String> endpoints, Optional<String> administrator, String signer) {
     /** Extracts the settings from a valid spec. */
     public static StoreServer of(DataStore spec) {
+        if (spec.managedEtcd().isPresent()) {
+            String etcd = managedEtcd(spec.name());
+            List<String> members = IntStream.range(0, spec.managedEtcd().get().members())
+                    .mapToObj(number -> PodTopology.clientUrl(etcd, etcd + "-" + number))
+                    .toList();
+            return new StoreServer("spec.managedEtcd", members, Optional.empty(), tenantsAuthority(spec.name()));
+        }
         if (spec.cloudNativePg().isPresent()) {
             String name = spec.name();
             return new StoreServer(
@@ -38,11 +47,34 @@ public record StoreServer(String field, List<String> endpoints, Optional<String>
 
     /** Returns true if a valid spec describes PostgreSQL, and false if it describes an etcd. */
     public static boolean isSql(DataStore spec) {
-        return spec.etcd().isEmpty();
+        return spec.etcd().isEmpty() && spec.managedEtcd().isEmpty();
+    }
+
+    /** Returns whether the library creates the datastore, and deletes it together with its spec. */
+    public static boolean isManaged(DataStore spec) {
+        return spec.cloudNativePg().isPresent() || spec.managedEtcd().isPresent();
+    }
+
+    /**
+     * Returns the prefix of the names of a managed etcd's objects. It has two hyphens, so that it differs from the etcd of
+     * every tenant: the name of a tenant cannot end with a hyphen.
+     */
+    public static String managedEtcd(String store) {
+        return store + "--etcd";
+    }
+
+    /** Returns the name of the secret with the CA of a managed etcd's members and administrator. */
+    public static String membersAuthority(String store) {
+        return managedEtcd(store) + "-ca";
     }
 
     /** Returns true if roles log in with passwords, and false if they use certificates. */
     public static boolean hasPasswords(DataStore spec) {
         return spec.postgresql().flatMap(SharedPostgresql::login).equals(Optional.of(PostgresqlLogin.PASSWORD));
+    }
+
+    /** Returns the name of the secret with the CA that signs the certificates of a managed etcd's tenants. */
+    public static String tenantsAuthority(String store) {
+        return managedEtcd(store) + "-signer";
     }
 }

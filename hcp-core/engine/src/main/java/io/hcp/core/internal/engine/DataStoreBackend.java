@@ -1,4 +1,7 @@
 package io.hcp.core.internal.engine;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.DataStoreSnapshot;
+import io.hcp.core.internal.snapshot.SnapshotSource;
 
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.HcpException;
@@ -30,4 +33,12 @@ public interface DataStoreBackend {
      * @throws HcpException with kind {@code NOT_FOUND} if there is no such datastore, {@code BLOCKED} if tenants use it
      */
     void delete(String name);
+
+    /**
+     * Replaces all data of a managed etcd with that of a snapshot, and returns the snapshot's metadata.
+     *
+     * @param id identifies this restore in the datastore's records; has no comma
+     */
+    @CanIgnoreReturnValue
+    DataStoreSnapshot restore(String name, SnapshotSource snapshot, String id);
 }

@@ -1,4 +1,7 @@
 package io.hcp.core.internal.gateway;
+import java.util.function.Consumer;
+import java.net.URI;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.Condition;
 import io.hcp.api.error.HcpException;
@@ -55,7 +58,7 @@ public interface DataStores {
     }
 
     /**
-     * Provisions a managed (CloudNativePG) datastore and waits until it is ready. Does nothing for an external
+     * Creates or repairs a managed datastore, and waits until it is ready. Does nothing for an external
      * datastore.
      *
      * @param described the spec, which must already be stored
@@ -65,16 +68,29 @@ public interface DataStores {
     void make(DataStore described);
 
     /**
+     * Replaces a managed etcd with an empty one at a higher revision, and lets {@code fill} write to it as the
+     * administrator. Tenants cannot connect until that has succeeded.
+     *
+     * @param id identifies this restore in the records of the datastore
+     */
+    void replaceData(DataStore described, String id, Consumer<EtcdClient> fill);
+
+    /**
      * Returns the endpoints and trusted CAs with which a tenant's API servers connect to the datastore.
      *
      * @throws HcpException with kind {@code IO} if the datastore's secret cannot be read
      */
     StoreAddress address(DataStore described, String tenantId);
 
+    /** Returns the URLs by which the clients of {@link #connect(DataStore)} address the members of a shared etcd. */
+    default List<URI> endpoints(DataStore described) {
+        return StoreServer.of(described).endpoints().stream().map(URI::create).toList();
+    }
+
     /** Returns the address and credentials for a tenant's PostgreSQL database. */
     DatabaseLogin login(DataStore described, String tenantId);
 
-    /** Returns the conditions that CloudNativePG reports for a managed datastore; none for other datastores. */
+    /** Returns the conditions of the servers of a managed datastore; none for other datastores. */
     default List<Condition> operatorConditions(DataStore described) {
         return List.of();
     }

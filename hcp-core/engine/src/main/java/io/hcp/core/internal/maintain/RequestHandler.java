@@ -1,4 +1,5 @@
 package io.hcp.core.internal.maintain;
+import io.hcp.api.DataStoreSnapshot;
 
 import io.hcp.api.Operation;
 import io.hcp.api.error.HcpException;
@@ -20,6 +21,20 @@ public interface RequestHandler {
      * @throws HcpException as {@link io.hcp.api.ControlPlane#snapshot} does
      */
     Written snapshot(String tenant, String recipient);
+
+    /** A stored snapshot of a whole datastore. */
+    record WrittenStore(String file, DataStoreSnapshot snapshot, String digest) {}
+
+    /** Like {@link #snapshot}, for a whole shared etcd. */
+    WrittenStore snapshotDataStore(String store, String recipient);
+
+    /**
+     * Restores a managed etcd, and blocks until it serves. The other parameters are those of a tenant's restore.
+     *
+     * @param id is stored together with the end of the restore
+     */
+    void restoreDataStore(
+            String store, String file, String identity, Optional<String> digest, String id, Runnable confirm);
 
     /**
      * Deletes a snapshot, if it exists.

@@ -1,4 +1,6 @@
 package io.hcp.core.internal.sharing;
+import io.hcp.api.DataStoreSnapshot;
+import io.hcp.core.internal.snapshot.SnapshotSource;
 
 import io.hcp.api.Condition;
 import io.hcp.api.Condition.Status;
@@ -48,15 +50,16 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
     @Override
     public SharedDataStore apply(DataStore desired) {
         SpecValidator.check(desired);
-        if (desired.cloudNativePg().isEmpty()) {
+        if (!StoreServer.isManaged(desired)) {
             new StoreCheck(stores, desired).require();
         }
         SharedDataStore handle = stores.changing(desired.name(), change -> {
+            requireAllowedChange(desired);
             requireSameData(desired);
             change.write(desired);
             return handle(desired);
         });
-        if (desired.cloudNativePg().isPresent()) {
+        if (StoreServer.isManaged(desired)) {
             stores.make(desired); // Provision the datastore only now, because provisioning needs the stored spec.
             new StoreCheck(stores, desired).require();
         }
@@ -92,7 +95,7 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
     public Condition check(DataStore spec, boolean changed) {
         try {
             SpecValidator.check(spec);
-            Optional<Condition> late = changed ? make(spec) : Optional.empty();
+            Optional<Condition> late = changed || spec.managedEtcd().isPresent() ? make(spec) : Optional.empty();
             Condition ready = new StoreCheck(stores, spec).ready();
             if (changed && ready.status() == Status.TRUE) {
                 requireData(spec);
@@ -163,6 +166,10 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
                 String.valueOf(problem.getMessage()));
     }
 
+    private void requireAllowedChange(DataStore desired) {
+        intact(desired.name()).ifPresent(stored -> SpecValidator.checkChange(stored, desired));
+    }
+
     /**
      * If the endpoints have changed, checks that the tenants' data exists at the new endpoints. They could belong to a
      * different datastore.
@@ -170,7 +177,7 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
     private void requireSameData(DataStore desired) {
         Optional<List<String>> known =
                 intact(desired.name()).map(found -> StoreServer.of(found).endpoints());
-        boolean isMade = known.isEmpty() && desired.cloudNativePg().isPresent();
+        boolean isMade = desired.managedEtcd().isPresent() || (known.isEmpty() && StoreServer.isManaged(desired));
         if (!isMade && !known.equals(Optional.of(StoreServer.of(desired).endpoints()))) {
             requireData(desired);
         }
@@ -226,6 +233,15 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
                 .filter(stores.names()::contains)
                 .flatMap(stores::find)
                 .map(this::handle);
+    }
+
+    @Override
+    public DataStoreSnapshot restore(String name, SnapshotSource snapshot, String id) {
+        DataStore store = find(name)
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.NOT_FOUND, "datastore \"" + name + "\" does not exist", "create it, then restore it"))
+                .spec();
+        return new StoreRestore(stores, users, snapshot).into(store, id);
     }
 
     @Override

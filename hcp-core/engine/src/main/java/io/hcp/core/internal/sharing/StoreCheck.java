@@ -96,7 +96,7 @@ public record StoreCheck(DataStores stores, DataStore store) {
     }
 
     private List<URI> endpoints() {
-        return StoreServer.of(store).endpoints().stream().map(URI::create).toList();
+        return stores.endpoints(store);
     }
 
     private void requirePostgresql() {

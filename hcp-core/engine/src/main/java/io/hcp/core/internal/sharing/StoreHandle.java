@@ -103,12 +103,14 @@ record StoreHandle(DataStores stores, StoreUsers tenants, DataStore spec, Clock 
     public DataStoreSnapshot snapshot(OutputStream target, String recipient) throws IOException {
         requireEtcd("use PostgreSQL's backup tools, for example pg_basebackup with WAL archiving");
         try (EtcdClient etcd = stores.connect(spec)) {
-            return DatabaseCopy.write(etcd, endpoints(), spec.name(), clock.instant(), recipient, target);
+            return spec.managedEtcd().isPresent()
+                    ? DatabaseCopy.writeKeys(etcd, endpoints(), spec.name(), clock.instant(), recipient, target)
+                    : DatabaseCopy.write(etcd, endpoints(), spec.name(), clock.instant(), recipient, target);
         }
     }
 
     private List<URI> endpoints() {
-        return StoreServer.of(spec).endpoints().stream().map(URI::create).toList();
+        return stores.endpoints(spec);
     }
 
     @Override

@@ -1,4 +1,7 @@
 package io.hcp.core.internal.snapshot;
+import io.hcp.api.etcd.KeyValue;
+import io.hcp.api.etcd.KeyPage;
+import java.util.function.Consumer;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.DataStoreSnapshot;
@@ -31,13 +34,15 @@ import java.util.zip.ZipOutputStream;
 /**
  * Writes and reads a backup of a whole etcd. The backup is a ZIP archive, encrypted like a tenant snapshot. It has two
  * entries: {@code datastore.yaml} with the metadata, and {@code db} with the database in the format that {@code etcdutl
- * snapshot restore} reads.
+ * snapshot restore} reads. The backup of a managed etcd has {@link StoreKeys} in entry {@code keys} instead, because the
+ * library can fill the volumes of its members only through the etcd API.
  */
 public final class DatabaseCopy {
     private static final int BUFFER = 1 << 16;
     private static final int LONGEST_ABOUT = 1 << 16;
     private static final String ABOUT = "datastore.yaml";
     private static final String DATABASE = "db";
+    private static final String KEYS = "keys";
     private static final ObjectCodec<DataStoreSnapshot, Draft> CODEC = new ObjectCodec<>(
             Draft::new,
             Draft::build,
@@ -100,15 +105,34 @@ public final class DatabaseCopy {
         long written = etcd.keys().read(KeyRange.all(), EtcdKeys.LATEST, 1).revision();
         Source source = source(etcd, endpoints, written);
         DataStoreSnapshot about = new DataStoreSnapshot(name, source.status().version(), now, written);
-        try (ZipOutputStream archive = new ZipOutputStream(
-                new BufferedOutputStream(AgeEncryption.encrypt(target, recipient), BUFFER), StandardCharsets.UTF_8)) {
-            archive.setLevel(Deflater.BEST_SPEED);
-            archive.putNextEntry(new ZipEntry(ABOUT));
-            archive.write(Documents.toYaml(CODEC, about).getBytes(StandardCharsets.UTF_8));
-            archive.putNextEntry(new ZipEntry(DATABASE));
+        try (ZipOutputStream archive = begin(about, DATABASE, recipient, target)) {
             long unused = etcd.cluster().snapshot(source.endpoint(), archive);
         }
         return about;
+    }
+
+    /** Like {@link #write}, for a managed etcd. */
+    public static DataStoreSnapshot writeKeys(
+            EtcdClient etcd, List<URI> endpoints, String name, Instant now, String recipient, OutputStream target)
+            throws IOException {
+        KeyPage first = etcd.keys().read(KeyRange.all(), EtcdKeys.LATEST, KeyExport.PAGE);
+        String version = source(etcd, endpoints, first.revision()).status().version();
+        DataStoreSnapshot about = new DataStoreSnapshot(name, version, now, first.revision());
+        try (ZipOutputStream archive = begin(about, KEYS, recipient, target)) {
+            StoreKeys.write(etcd.keys(), first, archive);
+        }
+        return about;
+    }
+
+    private static ZipOutputStream begin(DataStoreSnapshot about, String entry, String recipient, OutputStream target)
+            throws IOException {
+        ZipOutputStream archive = new ZipOutputStream(
+                new BufferedOutputStream(AgeEncryption.encrypt(target, recipient), BUFFER), StandardCharsets.UTF_8);
+        archive.setLevel(Deflater.BEST_SPEED);
+        archive.putNextEntry(new ZipEntry(ABOUT));
+        archive.write(Documents.toYaml(CODEC, about).getBytes(StandardCharsets.UTF_8));
+        archive.putNextEntry(new ZipEntry(entry));
+        return archive;
     }
 
     /**
@@ -139,15 +163,52 @@ public final class DatabaseCopy {
      */
     @CanIgnoreReturnValue
     public static DataStoreSnapshot read(SnapshotSource source, OutputStream database) {
+        return open(source, (entry, content) -> {
+            if (entry.equals(KEYS)) {
+                throw otherKind(source, "a managed", "restore it into a DataStore with managedEtcd");
+            }
+            content.transferTo(database);
+        });
+    }
+
+    /** Like {@link #read}, for the backup of a managed etcd. Passes the keys on in batches that fit a transaction. */
+    @CanIgnoreReturnValue
+    public static DataStoreSnapshot readKeys(SnapshotSource source, Consumer<List<KeyValue>> batches) {
+        return open(source, (entry, content) -> {
+            if (entry.equals(DATABASE)) {
+                throw otherKind(source, "an existing", "restore it with DataStoreFile.restore, and start that etcd yourself");
+            }
+            StoreKeys.read(content, batches);
+        });
+    }
+
+    /** Reads a whole backup of either kind. */
+    public static DataStoreSnapshot verify(SnapshotSource source) {
+        return open(source, (entry, content) -> {
+            if (entry.equals(KEYS)) {
+                StoreKeys.read(content, batch -> {});
+            }
+        });
+    }
+
+    private static HcpException otherKind(SnapshotSource source, String kind, String remedy) {
+        return new HcpException(ErrorKind.UNSUPPORTED, source + " is a snapshot of " + kind + " etcd", remedy);
+    }
+
+    private interface Content {
+        void read(String entry, InputStream content) throws IOException;
+    }
+
+    private static DataStoreSnapshot open(SnapshotSource source, Content content) {
         try (ReadableByteChannel channel = source.content().open();
                 InputStream plain = new BufferedInputStream(
                         AgeEncryption.decrypt(source.name(), channel, source.identity()), BUFFER);
                 ZipInputStream archive = new ZipInputStream(plain, StandardCharsets.UTF_8)) {
-            requireEntry(archive, ABOUT);
+            requireEntry(archive, List.of(ABOUT));
             DataStoreSnapshot about = Documents.read(
                     CODEC, new String(SnapshotFormat.readPart(archive, LONGEST_ABOUT), StandardCharsets.UTF_8));
-            requireEntry(archive, DATABASE);
-            archive.transferTo(database);
+            content.read(requireEntry(archive, List.of(DATABASE, KEYS)), archive);
+            archive.closeEntry();
             // Read the ZIP central directory too, to verify that the stream is not truncated.
             long unused = plain.transferTo(OutputStream.nullOutputStream());
             return about;
@@ -156,10 +217,12 @@ public final class DatabaseCopy {
         }
     }
 
-    private static void requireEntry(ZipInputStream archive, String name) throws IOException {
+    @CanIgnoreReturnValue
+    private static String requireEntry(ZipInputStream archive, List<String> names) throws IOException {
         ZipEntry entry = archive.getNextEntry();
-        if (entry == null || !entry.getName().equals(name)) {
-            throw new IOException("the archive has no " + name + ", so it is not a snapshot of a whole datastore");
+        if (entry == null || !names.contains(entry.getName())) {
+            throw new IOException("the archive has no " + names.get(0) + ", so it is not a snapshot of a whole datastore");
         }
+        return entry.getName();
     }
 }

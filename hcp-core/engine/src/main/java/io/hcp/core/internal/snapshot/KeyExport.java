@@ -52,7 +52,7 @@ public record KeyExport(EtcdKeys keys, String prefix) {
         return writer.finish();
     }
 
-    private static List<KeyValue> read(KeyPages pages, long revision) {
+    static List<KeyValue> read(KeyPages pages, long revision) {
         try {
             return pages.next();
         } catch (HcpException e) {

@@ -25,7 +25,7 @@ public final class SpecDefaults {
     static final Cidr PODS_IPV4 = Cidr.parse("10.244.0.0/16");
     static final Cidr PODS_IPV6 = Cidr.parse("fd00:10:244::/56");
     private static final String CLUSTER_DOMAIN = "cluster.local";
-    private static final Duration LEAF_VALIDITY = Duration.ofDays(365);
+    static final Duration LEAF_VALIDITY = Duration.ofDays(365);
     private static final Duration AUTHORITY_VALIDITY = Duration.ofDays(3650);
 
     /** By default, the DNS Service gets the address with this index in the Service CIDR. */

@@ -152,6 +152,7 @@ public final class SpecValidator {
     public static void check(DataStore store) {
         Problems problems = new Problems();
         SharedStoreRules.check(store, problems);
+        ManagedEtcdSpec.of(store).ifPresent(etcd -> etcd.check(List.of(), problems));
         problems.throwIfAny();
     }
 
@@ -165,6 +166,25 @@ public final class SpecValidator {
         Problems problems = new Problems();
         TenantControlPlane present = SpecDefaults.resolve(stored, Optional.empty());
         ChangeRules.check(present, SpecDefaults.resolve(desired, Optional.of(present)), problems);
+        problems.throwIfAny();
+    }
+
+    /**
+     * Checks that a shared datastore can change from the stored spec to the desired spec.
+     *
+     * @throws InvalidSpecException with all forbidden changes, if there are any
+     */
+    public static void checkChange(DataStore stored, DataStore desired) {
+        Problems problems = new Problems();
+        if (stored.managedEtcd().isPresent() != desired.managedEtcd().isPresent()) {
+            problems.add(
+                    "Immutable",
+                    "spec.managedEtcd",
+                    desired.managedEtcd().isPresent() ? "set" : "unset",
+                    "create a DataStore with another name, and drain this one into it");
+        } else {
+            ManagedEtcdSpec.of(desired).ifPresent(etcd -> etcd.checkChangeFrom(stored.managedEtcd().orElseThrow(), problems));
+        }
         problems.throwIfAny();
     }
 

@@ -77,7 +77,7 @@ final class TenantBase {
         dataRecords = new DataRecords(resource, cache);
         apiServers = new ApiServers(cluster, time, resource, cache, workloads, certificates);
         diagnostics = new PodDiagnostics(workloads, objects);
-        watch = new WorkloadWatch(cluster, time, cache, journal, diagnostics);
+        watch = new WorkloadWatch(cluster, time, cache, journal::waitingFor, diagnostics);
         rollout = new Rollout(names, time, cache, journal, watch, apiServers);
         images = new ImageTrial(
                 workloads,

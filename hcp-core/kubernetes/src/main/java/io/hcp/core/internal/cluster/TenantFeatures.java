@@ -39,14 +39,14 @@ import io.hcp.core.internal.cluster.endpoint.EndpointSteps;
 import io.hcp.core.internal.cluster.etcd.EmptyEtcd;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.etcd.EtcdPlanner;
-import io.hcp.core.internal.cluster.etcd.EtcdRoll;
+import io.hcp.core.internal.cluster.members.EtcdRoll;
 import io.hcp.core.internal.cluster.etcd.EtcdSpaceMonitor;
 import io.hcp.core.internal.cluster.etcd.EtcdStart;
 import io.hcp.core.internal.cluster.etcd.EtcdSteps;
-import io.hcp.core.internal.cluster.etcd.MemberJoin;
+import io.hcp.core.internal.cluster.members.MemberJoin;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
-import io.hcp.core.internal.cluster.etcd.MemberWait;
-import io.hcp.core.internal.cluster.etcd.QuorumRecovery;
+import io.hcp.core.internal.cluster.members.MemberWait;
+import io.hcp.core.internal.cluster.members.QuorumRecovery;
 import io.hcp.core.internal.cluster.etcd.StrandedMembers;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
@@ -280,8 +280,8 @@ final class TenantFeatures implements ManagedTenant {
 
     private static EtcdSteps etcd(TenantBase b, EtcdConnections connections) {
         var start = new EtcdStart(b.resource, b.cache, b.workloads, b.status);
-        var roll = new EtcdRoll(b.time, b.workloads, b.journal, b.watch, connections);
-        var waits = new MemberWait(b.cluster, b.time, b.workloads, b.journal, b.diagnostics);
+        var roll = new EtcdRoll(b.time, b.workloads, b.journal::waitingFor, b.watch, connections.members());
+        var waits = new MemberWait(b.cluster, b.time, b.workloads, b.journal::waitingFor, b.diagnostics);
         return new EtcdSteps(
                 b.resource,
                 b.workloads,
@@ -289,8 +289,8 @@ final class TenantFeatures implements ManagedTenant {
                 b.images,
                 start,
                 roll,
-                new MemberJoin(b.names, b.resource, b.workloads, connections, roll, waits),
-                new QuorumRecovery(b.resource, b.workloads, b.status, start, roll, waits),
+                new MemberJoin(b.names, b.workloads, connections.members(), roll, waits),
+                new QuorumRecovery(b.workloads, roll, waits),
                 new StrandedMembers(b.cluster, b.resource, b.workloads));
     }
 

@@ -38,6 +38,11 @@ record DataDirectory(Path root) {
         return root.resolve("datastores").resolve(name + YAML);
     }
 
+    /** Returns the layout of the files of a managed etcd. */
+    TenantLayout managedEtcd(String store) {
+        return new TenantLayout(root.resolve("datastores").resolve(store));
+    }
+
     /** Returns the names of all shared datastores, sorted. */
     List<String> dataStores() {
         return names(root.resolve("datastores"))

@@ -1,4 +1,8 @@
 package io.hcp.core.internal.local;
+import java.net.URI;
+import java.util.function.Consumer;
+import io.hcp.api.Installation.Change;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -32,7 +36,7 @@ import java.util.function.UnaryOperator;
  *
  * @param clock used for certificate validity
  */
-record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock) implements DataStores {
+record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock, LocalManagedEtcds etcds) implements DataStores {
     @Override
     public List<String> names() {
         return data.dataStores();
@@ -102,12 +106,17 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock) i
                 () -> work.apply(new Change() {
                     @Override
                     public void write(DataStore spec) {
+                        managed(spec).ifPresent(etcd -> etcd.prepare(etcds.ports()));
                         PrivateFiles.createDirectories(file.resolveSibling(""));
                         PrivateFiles.write(file, Documents.toYaml(DataStoreSchema.DATA_STORE, spec));
                     }
 
                     @Override
                     public void remove() {
+                        if (Files.isDirectory(data.managedEtcd(name).root())) {
+                            requireNoRetainedData(name);
+                            find(name).flatMap(LocalDataStores.this::managed).ifPresent(LocalManagedEtcd::delete);
+                        }
                         try {
                             Files.deleteIfExists(file);
                         } catch (IOException e) {
@@ -117,8 +126,44 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock) i
                 }));
     }
 
+    private void requireNoRetainedData(String store) {
+        data.retained().stream()
+                .filter(aside -> new LocalRecords(DataDirectory.retainedName(aside), aside)
+                        .readIfIntact()
+                        .filter(record -> record.spec().dataStore().name().equals(Optional.of(store)))
+                        .isPresent())
+                .findFirst()
+                .ifPresent(aside -> {
+                    throw new HcpException(
+                            ErrorKind.BLOCKED,
+                            "deleting the datastore would delete its etcd, which holds the retained data of "
+                                    + DataDirectory.retainedName(aside),
+                            "apply that tenant again with its tenantId, and delete it with deletion policy Delete; or remove "
+                                    + aside.root());
+                });
+    }
+
+    private Optional<LocalManagedEtcd> managed(DataStore spec) {
+        return etcds.of(spec, access());
+    }
+
+    @Override
+    public List<URI> endpoints(DataStore spec) {
+        return managed(spec).map(etcd -> List.of(etcd.endpoint())).orElseGet(() -> DataStores.super.endpoints(spec));
+    }
+
+    /** Returns the endpoints, after it has started a managed etcd that was not running, for example after a reboot. */
+    private List<URI> running(DataStore spec) {
+        spec.managedEtcd().flatMap(any -> find(spec.name())).flatMap(this::managed).ifPresent(etcd -> {
+            etcd.ensureRunning();
+            etcds.supervise(spec.name());
+        });
+        return endpoints(spec);
+    }
+
     @Override
     public void make(DataStore spec) {
+        managed(spec).ifPresent(LocalManagedEtcd::make);
         spec.cloudNativePg().ifPresent(cluster -> {
             throw new HcpException(
                     ErrorKind.UNSUPPORTED,
@@ -128,8 +173,16 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock) i
     }
 
     @Override
+    public void replaceData(DataStore spec, String id, Consumer<EtcdClient> fill) {
+        managed(spec).orElseThrow().replaceData(fill);
+    }
+
+    @Override
     public StoreAddress address(DataStore spec, String tenantId) {
-        return access().address(spec, tenantId);
+        List<String> endpoints = managed(spec)
+                .map(etcd -> List.of(etcd.endpoint().toString()))
+                .orElseGet(() -> StoreServer.of(spec).endpoints());
+        return access().address(spec, tenantId, endpoints);
     }
 
     @Override
@@ -139,12 +192,12 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock) i
 
     @Override
     public EtcdClient connect(DataStore spec) {
-        return access().connect(spec);
+        return connect(access().asAdministrator(spec, running(spec)));
     }
 
     @Override
     public EtcdClient connect(DataStore spec, String tenantId) {
-        return access().connect(spec, tenantId);
+        return connect(access().asTenant(spec, tenantId, running(spec)));
     }
 
     @Override

@@ -82,11 +82,26 @@ public final class LocalMachine implements Machine {
         this.data = new DataDirectory(dataDirectory);
         this.guard = ephemeral ? new EphemeralGuard(dataDirectory) : null;
         this.programs = new LocalPrograms(new ComponentResolver(programs.withListener(listener)));
-        this.dataStores = new LocalDataStores(data, connectors, Time.system().clock());
         this.ports = new LocalPortSpace(data, allocator);
+        this.dataStores = new LocalDataStores(
+                data, connectors, Time.system().clock(), new LocalManagedEtcds(data, this.programs, ports, this::marks));
         this.listener = listener;
         repeat(Duration.ofSeconds(1), LocalProcesses::supervise);
         repeat(Duration.ofMinutes(1), LocalProcesses::rotateLogs);
+        repeatForStores(Duration.ofSeconds(2), LocalManagedEtcd::ensureRunning);
+        repeatForStores(Duration.ofMinutes(1), LocalManagedEtcd::maintain);
+    }
+
+    private Map<String, String> marks() {
+        return guard == null ? Map.of() : guard.mark();
+    }
+
+    private void repeatForStores(Duration period, Consumer<LocalManagedEtcd> work) {
+        ScheduledFuture<?> unused = ticker.scheduleWithFixedDelay(
+                () -> dataStores.etcds().forEach(dataStores, executor, work),
+                period.toMillis(),
+                period.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     /** A tenant whose lease this instance holds. */
@@ -203,7 +218,7 @@ public final class LocalMachine implements Machine {
         LocalEncryptionKeys keys = new LocalEncryptionKeys(name, layout);
         LocalTenantApi api = new LocalTenantApi(name, new TenantClient(certificates::load, clock), certificates);
         ProcessLauncher launcher =
-                new ProcessLauncher(layout, programs, guard == null ? Map.of() : guard.mark(), keys::read);
+                new ProcessLauncher(layout, programs, marks(), keys::read);
         Supervisor supervisor =
                 new Supervisor(name, launcher::launch, api::isAlive, listener, executor, System::nanoTime);
         return new TenantGateways(

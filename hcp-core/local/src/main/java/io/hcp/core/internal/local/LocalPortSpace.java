@@ -1,4 +1,6 @@
 package io.hcp.core.internal.local;
+import io.hcp.api.error.HcpException;
+import java.nio.file.Path;
 
 import io.hcp.api.model.IpAddress;
 import io.hcp.core.internal.blueprint.TenantLayout;
@@ -34,16 +36,26 @@ record LocalPortSpace(DataDirectory data, PortAllocator allocator) implements Po
     }
 
     /** Runs {@code work} under the data directory's ports lock. */
-    @SuppressWarnings("try") // The lock only has to be held, so the body never refers to it.
     static <T> T alone(DataDirectory data, Supplier<T> work) {
-        try (ProcessLock lock = ProcessLock.acquire(data.portsLock(), LOCK_POLL, () -> {})) {
+        return alone(data.portsLock(), work);
+    }
+
+    /** Runs {@code work} under a file lock, and waits for that lock. */
+    @SuppressWarnings("try") // The lock only has to be held, so the body never refers to it.
+    static <T> T alone(Path file, Supplier<T> work) {
+        try (ProcessLock lock = ProcessLock.acquire(file, LOCK_POLL, () -> {})) {
             return work.get();
         } catch (IOException e) {
-            throw PrivateFiles.failure("lock", data.portsLock(), e);
+            throw PrivateFiles.failure("lock", file, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Time.cancelled();
         }
+    }
+
+    /** Chooses free ports, for a caller that already holds the ports lock. */
+    List<Integer> chooseWhileLocked(int count) {
+        return new LocalChoice(reservations()).choose(count, Set.of());
     }
 
     private Map<Integer, String> reservations() {
@@ -51,7 +63,19 @@ record LocalPortSpace(DataDirectory data, PortAllocator allocator) implements Po
         data.tenants().forEach(tenant -> addPorts(reservations, tenant, data.tenant(tenant)));
         // A deleted tenant whose data was kept also keeps its ports, in case it is recreated.
         data.retained().forEach(aside -> addPorts(reservations, DataDirectory.retainedName(aside), aside));
+        data.dataStores().forEach(store -> addPortsOfStore(reservations, store));
         return reservations;
+    }
+
+    private void addPortsOfStore(Map<Integer, String> reservations, String store) {
+        try {
+            StoreRecord.read(data.managedEtcd(store)).ifPresent(record -> {
+                reservations.put(record.clientPort(), store + ".datastore");
+                reservations.put(record.peerPort(), store + ".datastore");
+            });
+        } catch (HcpException e) {
+            // A damaged file must not keep other tenants from getting ports.
+        }
     }
 
     private static void addPorts(Map<Integer, String> reservations, String tenant, TenantLayout layout) {

@@ -34,7 +34,7 @@ class LocalCertificatesTest {
         return new LocalCertificates(
                 "acme",
                 new TenantLayout(directory.resolve("acme")),
-                new LocalDataStores(new DataDirectory(directory), Connectors.NONE, Clock.fixed(now, ZoneOffset.UTC)));
+                TestDataStores.in(directory, Connectors.NONE, Clock.fixed(now, ZoneOffset.UTC)));
     }
 
     private LocalCertificates created() {

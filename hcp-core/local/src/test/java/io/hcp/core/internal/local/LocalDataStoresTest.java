@@ -44,7 +44,7 @@ class LocalDataStoresTest {
     Path directory;
 
     private LocalDataStores stores(Optional<EtcdConnector> connector) {
-        return new LocalDataStores(new DataDirectory(directory), new Connectors(connector, Optional.empty()), CLOCK);
+        return TestDataStores.in(directory, new Connectors(connector, Optional.empty()), CLOCK);
     }
 
     private LocalDataStores stores() {

@@ -43,7 +43,7 @@ class LocalTenantApiTest {
         certificates = new LocalCertificates(
                 "acme",
                 new TenantLayout(directory),
-                new LocalDataStores(new DataDirectory(directory), Connectors.NONE, clock));
+                TestDataStores.in(directory, Connectors.NONE, clock));
         api = new LocalTenantApi("acme", new TenantClient(certificates::load, clock), certificates);
     }
 

@@ -259,7 +259,7 @@ public final class Field<T, B> {
                         .toList());
     }
 
-    String name() {
+    public String name() {
         return name;
     }
 

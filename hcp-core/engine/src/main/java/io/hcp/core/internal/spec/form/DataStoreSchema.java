@@ -114,6 +114,12 @@ public final class DataStoreSchema {
                                             DataStore::etcd,
                                             (b, e) -> b.etcd(e)),
                                     Field.optional(
+                                            "managedEtcd",
+                                            "An etcd cluster that hcp runs. It is deleted, with its volumes, once this DataStore and its last tenant are deleted.",
+                                            ManagedEtcdSchema.ETCD,
+                                            DataStore::managedEtcd,
+                                            (b, e) -> b.managedEtcd(e)),
+                                    Field.optional(
                                             "postgresql",
                                             "An existing PostgreSQL server, which may be a managed service.",
                                             POSTGRESQL,

@@ -31,6 +31,7 @@ public final class SharedStoreRules {
         name("metadata.name", store.name(), problems);
         List<String> sorts = Stream.of(
                         store.etcd().map(etcd -> "etcd"),
+ store.managedEtcd().map(etcd -> "managedEtcd"),
                         store.postgresql().map(server -> "postgresql"),
                         store.cloudNativePg().map(cluster -> "cloudNativePg"))
                 .flatMap(Optional::stream)
@@ -40,7 +41,7 @@ public final class SharedStoreRules {
                     "DataStoreAmbiguous",
                     "spec",
                     String.join(", ", sorts),
-                    "set exactly one of etcd, postgresql and cloudNativePg");
+                    "set exactly one of etcd, managedEtcd, postgresql and cloudNativePg");
         }
         store.cloudNativePg().ifPresent(cluster -> check(cluster, problems));
         if (store.cloudNativePg().isPresent() && store.name().matches("[0-9].*")) {

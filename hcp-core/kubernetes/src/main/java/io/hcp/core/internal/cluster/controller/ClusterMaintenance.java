@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.controller;
+import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.credentials.CredentialReconciler;
@@ -358,7 +359,8 @@ public final class ClusterMaintenance implements MaintainedBackend {
         }
 
         private static Optional<String> tenant(ClusterObject object) {
-            return object.label(ObjectMetadata.TENANT_LABEL);
+            return object.label(ObjectMetadata.TENANT_LABEL)
+                .filter(name -> new TenantNames(object.namespace(), name).dataStore().isEmpty());
         }
 
         /** Notifies the listener on another thread, since the caller must not block. */

@@ -38,9 +38,22 @@ final class DataStoreCrd {
         return Crds.schema(
                 DataStoreSchema.DATA_STORE
                         .schema()
+                        .at("spec", DataStoreCrd::withTransitionRules)
                         .withDescription(
-                                "A datastore that tenants in this namespace can share: an existing etcd cluster, an existing PostgreSQL server, or a PostgreSQL cluster that hcp creates."),
+                                "A datastore that tenants in this namespace can share: an etcd cluster or a PostgreSQL server, which either exists or is created by hcp."),
                 Map.of("status", status()));
+    }
+
+    private static Schema withTransitionRules(Schema spec) {
+        return spec.rule(
+                        "has(self.managedEtcd) == has(oldSelf.managedEtcd)",
+                        "managedEtcd cannot be added or removed; create a DataStore with another name, and drain this one into it")
+                .at("managedEtcd", etcd -> etcd.rule(
+                                "self.?members.orValue(3) >= oldSelf.?members.orValue(3)",
+                                "etcd members can be added, but not removed")
+                        .rule(
+                                "self.?storage.?storageClassName.orValue('') in [oldSelf.?storage.?storageClassName.orValue('')]",
+                                "storage.storageClassName is immutable; for another class, create another DataStore and drain this one"));
     }
 
     private static Schema status() {
@@ -54,6 +67,11 @@ final class DataStoreCrd {
                 "tenants",
                 Schema.of("integer")
                         .withDescription("Number of tenants that use the datastore and so block its deletion."));
+        status.put(
+                "volumes",
+                Schema.of("array")
+                        .with("items", Schema.of("string"))
+                        .withDescription("UIDs of the PersistentVolumeClaims of a managed etcd that are known to have its data."));
         status.put(
                 "checkedAt",
                 Schema.of("string")

@@ -37,6 +37,7 @@ final class RequestCrds {
     private static InstalledObject snapshot() {
         Map<String, Schema> spec = new LinkedHashMap<>();
         spec.put("tenant", tenant());
+        spec.put("dataStore", dataStore("to take a snapshot of with all its tenants"));
         spec.put("recipient", recipient());
         Map<String, Schema> status = status();
         status.put("file", TEXT.withDescription("Name of the snapshot file in the snapshot store."));
@@ -50,8 +51,8 @@ final class RequestCrds {
         status.put("bytes", count("Total size of the objects in bytes, before compression and encryption."));
         return asked(
                 "TenantSnapshot",
-                "A one-time snapshot of a tenant's data. Deleting this object does not delete the snapshot file.",
-                once(Schema.fields(spec, List.copyOf(spec.keySet()))),
+                "A one-time snapshot of a tenant's data, or of a whole shared etcd. Deleting this object does not delete the snapshot file.",
+                once(Schema.fields(spec, List.of("recipient")).rule("has(self.tenant) != has(self.dataStore)", "set either tenant or dataStore")),
                 status,
                 Crds.column("Taken", "string", ".status.takenAt"),
                 Crds.column("Objects", "integer", ".status.objects"));
@@ -74,6 +75,7 @@ final class RequestCrds {
                 moment("Point in time to restore to. Requires a DataStore that uses cloudNativePg with a backup."));
         Map<String, Schema> spec = new LinkedHashMap<>();
         spec.put("tenant", tenant());
+        spec.put("dataStore", dataStore("to restore with all its tenants. It must have managedEtcd"));
         spec.put(
                 "tenantSelector",
                 TEXT.with("maxLength", LONGEST_SELECTOR)
@@ -102,8 +104,9 @@ final class RequestCrds {
                                 "[has(self.restore), has(self.rotate), has(self.upgrade), has(self.adopt)].exists_one(set, set)",
                                 "set exactly one of restore, rotate, upgrade and adopt")
                         .rule(
-                                "has(self.tenantSelector) ? has(self.upgrade) && !has(self.tenant) : has(self.tenant)",
-                                "set tenant, or for an upgrade either tenant or tenantSelector")),
+                                "has(self.tenantSelector) ? has(self.upgrade) && !has(self.tenant) : has(self.tenant) != has(self.dataStore)",
+                                "set tenant, or for an upgrade either tenant or tenantSelector")
+                        .rule("!has(self.dataStore) || self.?restore.?snapshot.hasValue()", "set dataStore only to restore a snapshot")),
                 status);
     }
 
@@ -184,7 +187,13 @@ final class RequestCrds {
                         .with("items", Schema.label(40))
                         .with("x-kubernetes-list-type", "set")
                         .withDescription(
-                                "Names of the tenants to take snapshots of. Defaults to all tenants in this namespace."));
+                                "Names of the tenants to take snapshots of. Defaults to all tenants in this namespace, unless dataStores is set."));
+        spec.put(
+                "dataStores",
+                Schema.of("array")
+                        .with("items", Schema.label(40))
+                        .with("x-kubernetes-list-type", "set")
+                        .withDescription("Names of the DataStores to take snapshots of, each with all its tenants. They must be etcd."));
         Map<String, Schema> status = new LinkedHashMap<>();
         status.put("overdue", count("Number of tenants that have had no snapshot for one and a half intervals."));
         status.put(
@@ -262,6 +271,10 @@ final class RequestCrds {
 
     static Schema tenant() {
         return Schema.label(40).withDescription("Name of the TenantControlPlane, in the same namespace.");
+    }
+
+    private static Schema dataStore(String purpose) {
+        return Schema.label(40).withDescription("Instead of tenant: name of the DataStore " + purpose + ".");
     }
 
     static Schema recipient() {

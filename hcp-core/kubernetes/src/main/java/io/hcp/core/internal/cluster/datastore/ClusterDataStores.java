@@ -1,4 +1,8 @@
 package io.hcp.core.internal.cluster.datastore;
+import java.util.function.Consumer;
+import java.net.URI;
+import io.hcp.api.Installation.Change;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
@@ -117,7 +121,7 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
 
     @Override
     public StoreAddress address(DataStore spec, String tenantId) {
-        return access().address(spec, tenantId);
+        return access().address(spec, tenantId, StoreServer.of(spec).endpoints());
     }
 
     @Override
@@ -127,12 +131,18 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
 
     @Override
     public EtcdClient connect(DataStore spec) {
-        return access().connect(spec);
+        return connect(spec, endpoints -> access().asAdministrator(spec, endpoints));
     }
 
     @Override
     public EtcdClient connect(DataStore spec, String tenantId) {
-        return access().connect(spec, tenantId);
+        return connect(spec, endpoints -> access().asTenant(spec, tenantId, endpoints));
+    }
+
+    private EtcdClient connect(DataStore spec, Function<List<URI>, EtcdAddress> address) {
+        return spec.managedEtcd().isPresent()
+                ? databases().etcds().connections(spec, address).open()
+                : connect(address.apply(endpoints(spec)));
     }
 
     @Override
@@ -158,6 +168,9 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
 
     @Override
     public List<Condition> operatorConditions(DataStore spec) {
+        if (spec.managedEtcd().isPresent()) {
+            return List.of(databases().etcds().membersReady(spec));
+        }
         return spec.cloudNativePg()
                 .flatMap(CloudNativePg::backup)
                 .flatMap(any -> cluster.objects().get(Kind.DATABASE_CLUSTER, spec.name()))
@@ -168,6 +181,16 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
     @Override
     public void make(DataStore spec) {
         databases().make(spec);
+    }
+
+    @Override
+    public void replaceData(DataStore spec, String id, Consumer<EtcdClient> fill) {
+        databases().replaceData(spec, id, fill);
+    }
+
+    /** Returns the IDs of the latest restores of a managed etcd that have finished. */
+    public List<String> restores(String name) {
+        return databases().etcds().restores(name);
     }
 
     private StoreObjects objects() {
@@ -188,11 +211,11 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
         return new StoreTenants(this, objects(), databases());
     }
 
+    public Connectors connectors() {
+        return lease.map(cluster.connectors()::holding).orElseGet(cluster::connectors);
+    }
+
     private StoreAccess access() {
-        Connectors connectors = cluster.connectors();
-        return new StoreAccess(
-                new ProvidedSecrets(cluster, time),
-                lease.map(connectors::holding).orElse(connectors),
-                time.clock());
+        return new StoreAccess(new ProvidedSecrets(cluster, time), connectors(), time.clock());
     }
 }

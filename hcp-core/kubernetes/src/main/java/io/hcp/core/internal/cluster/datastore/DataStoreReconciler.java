@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.datastore;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.Condition;
 import io.hcp.api.Condition.Status;
@@ -36,8 +37,9 @@ import org.slf4j.LoggerFactory;
  * Checks the shared DataStores of a namespace, and writes the results to their status. A check runs soon after a spec
  * change, and then every ten minutes. It runs every minute while the datastore is unusable or about to become unusable.
  *
- * <p>This class also reclaims space in a full etcd once enough data was deleted. It creates missing PostgreSQL
- * clusters, and deletes a PostgreSQL cluster when its DataStore is deleted.
+ * <p>This class also reclaims space in a full etcd once enough data was deleted. It creates and repairs the
+ * clusters that the library runs, and deletes such a cluster when its DataStore is deleted. It checks a managed etcd
+ * every minute.
  *
  * <p>Any number of processes may run this reconciler: each process skips the datastores that another has just checked.
  * Thread-safe.
@@ -53,7 +55,7 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
     private static final String GENERATION = "observedGeneration";
 
     private static final Condition PROVISIONING =
-            new Condition(Condition.READY, Status.FALSE, "Provisioning", "the PostgreSQL cluster is being created");
+            new Condition(Condition.READY, Status.FALSE, "Provisioning", "the datastore is being created");
 
     private static final Condition CHECKING = new Condition(
             Condition.READY, Status.UNKNOWN, "Checking", "the datastore is being checked for the first time");
@@ -127,15 +129,21 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
     }
 
     private boolean isDue(ClusterObject store, Instant now) {
+        DataStoreResource resource = new DataStoreResource(store);
         boolean current = !isOutdated(store) && store.number(STATUS, TENANTS) == tenants(store);
         boolean serves = isReady(store, SharedStores.SERVING) || isReady(store, SharedStores.IMAGE_MISSING);
-        Duration pause = (serves ? EVERY : AGAIN).plus(timeout);
+        Duration pause = (serves && !resource.hasManagedEtcd() ? EVERY : AGAIN).plus(timeout);
         boolean fresh = store.instant(STATUS, CHECKED)
                 .filter(reported -> now.isBefore(reported.plus(pause)) && !reported.isAfter(now.plus(AGAIN)))
                 .isPresent();
         BackOff last = tried.getOrDefault(store.name(), new BackOff(-1, Instant.MIN));
         boolean justTried = last.generation() == generation(store) && now.isBefore(last.until());
-        return !justTried && (store.isDeleting() ? isLeftToDo(new DataStoreResource(store)) : !(current && fresh));
+        return !justTried && (isLeaving(resource) ? isLeftToDo(resource) : !(current && fresh));
+    }
+
+    /** Whether the DataStore is being deleted. A managed etcd is still repaired until its last tenant has left. */
+    private static boolean isLeaving(DataStoreResource store) {
+        return store.object().isDeleting() && !(store.hasManagedEtcd() && store.hasCluster() && !store.isAbandoned());
     }
 
     /** Whether a DataStore that is being deleted still needs cleanup. */
@@ -218,9 +226,9 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
         }
         // The first check takes long if the server does not answer, or has yet to be created.
         if (isNew(store)) {
-            writeStatus(store, List.of(), lease -> spec.cloudNativePg().isPresent() ? PROVISIONING : CHECKING);
+            writeStatus(store, List.of(), lease -> StoreServer.isManaged(spec) ? PROVISIONING : CHECKING);
         }
-        if (store.isDeleting()) {
+        if (isLeaving(new DataStoreResource(store))) {
             hold(store, lease -> {
                 databases.detach(lease, spec);
                 databases.finish(lease, store.name(), Optional.empty());
@@ -281,17 +289,10 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
 
     private ClusterObject with(ClusterObject store, Condition ready, List<Condition> others) {
         Instant now = time.instant();
-        return store.with(
-                Map.of(
-                        "conditions",
-                        new StatusConditions(store, generation(store), now).ofDataStore(ready, others),
-                        GENERATION,
-                        generation(store),
-                        TENANTS,
-                        tenants(store),
-                        CHECKED,
-                        now.truncatedTo(ChronoUnit.SECONDS).toString()),
-                STATUS);
+        return store.with(new StatusConditions(store, generation(store), now).ofDataStore(ready, others), STATUS, "conditions")
+                .with(generation(store), STATUS, GENERATION)
+                .with(tenants(store), STATUS, TENANTS)
+                .with(now.truncatedTo(ChronoUnit.SECONDS).toString(), STATUS, CHECKED);
     }
 
     /** Stops starting new checks. */

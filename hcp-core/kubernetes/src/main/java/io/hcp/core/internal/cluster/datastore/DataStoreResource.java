@@ -28,6 +28,9 @@ public record DataStoreResource(ClusterObject object) {
     /** The finalizer that keeps the DataStore until its PostgreSQL cluster is deleted. */
     private static final String CLUSTER = "hcp.io/postgresql-cluster";
 
+    /** The finalizer that keeps the DataStore until its managed etcd is deleted. */
+    private static final String ETCD = "hcp.io/etcd-cluster";
+
     /** Returns a new DataStore object to create. */
     public static DataStoreResource fresh(String namespace, DataStore spec) {
         return new DataStoreResource(ClusterObject.named(Kind.DATA_STORE, namespace, spec.name())).with(spec);
@@ -95,26 +98,35 @@ public record DataStoreResource(ClusterObject object) {
         return without(finalizer -> finalizer.contains(TENANT));
     }
 
-    /** Returns this DataStore with the finalizer for its PostgreSQL cluster added, if it is missing. */
+    /** Returns this DataStore with the finalizer for its PostgreSQL cluster or etcd added, if it is missing. */
     public DataStoreResource withCluster() {
         return hasCluster()
                 ? this
-                : with(Stream.concat(finalizers().stream(), Stream.of(CLUSTER)).toList());
+                : with(Stream.concat(finalizers().stream(), Stream.of(clusterFinalizer())).toList());
     }
 
-    /** Returns this DataStore without the finalizer for its PostgreSQL cluster. */
+    /** Returns this DataStore without the finalizer for its PostgreSQL cluster or etcd. */
     public DataStoreResource withoutCluster() {
-        return without(CLUSTER::equals);
+        return without(clusterFinalizer()::equals);
     }
 
-    /** Whether this DataStore has the finalizer for its PostgreSQL cluster. */
+    /** Whether this DataStore has the finalizer for its PostgreSQL cluster or etcd. */
     public boolean hasCluster() {
-        return finalizers().contains(CLUSTER);
+        return finalizers().contains(clusterFinalizer());
+    }
+
+    private String clusterFinalizer() {
+        return hasManagedEtcd() ? ETCD : CLUSTER;
+    }
+
+    /** Whether the spec has {@code managedEtcd}. Works even if the spec cannot be parsed. */
+    public boolean hasManagedEtcd() {
+        return object.object("spec").containsKey("managedEtcd");
     }
 
     /**
      * Whether this DataStore is being deleted, has no tenants, and still waits for the deletion of its PostgreSQL
-     * cluster.
+     * cluster or etcd.
      */
     public boolean isAbandoned() {
         return object.isDeleting() && hasCluster() && tenants().isEmpty();

@@ -1,4 +1,8 @@
 package io.hcp.core.internal.cluster.datastore;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.core.internal.cluster.datastore.etcd.ManagedEtcds;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -18,9 +22,12 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Manages the PostgreSQL clusters that the library creates for DataStores with {@code spec.cloudNativePg}. */
+/** Manages the PostgreSQL and etcd clusters that the library creates for DataStores. */
 record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time time, StoreAccess access) {
     void make(DataStore spec) {
+        if (spec.managedEtcd().isPresent()) {
+            withEtcd(spec, (lease, stored) -> etcds().make(lease, stored));
+        }
         spec.cloudNativePg().ifPresent(desired -> {
             try (Lease lease = objects.acquire(spec.name())) {
                 keepForCluster(lease, spec.name());
@@ -29,8 +36,24 @@ record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time tim
         });
     }
 
+    void replaceData(DataStore spec, String id, Consumer<EtcdClient> fill) {
+        withEtcd(spec, (lease, stored) -> etcds().replaceData(lease, stored, id, fill));
+    }
+
+    /** Runs work with the spec as it is stored once the Lease is held, so that an older spec is never applied. */
+    private void withEtcd(DataStore spec, BiConsumer<Lease, DataStore> work) {
+        try (Lease lease = objects.acquire(spec.name())) {
+            keepForCluster(lease, spec.name());
+            work.accept(lease, objects.find(spec.name()).orElseThrow().spec());
+        }
+    }
+
+    ManagedEtcds etcds() {
+        return new ManagedEtcds(cluster, time, access);
+    }
+
     /**
-     * Adds the finalizer that keeps the DataStore until its PostgreSQL cluster is deleted. Throws if the DataStore is
+     * Adds the finalizer that keeps the DataStore until its cluster is deleted. Throws if the DataStore is
      * already being deleted.
      */
     private void keepForCluster(Lease lease, String name) {
@@ -64,7 +87,7 @@ record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time tim
     }
 
     /**
-     * Deletes the PostgreSQL cluster of a DataStore that is being deleted, and then removes the finalizer from the
+     * Deletes the PostgreSQL cluster or etcd of a DataStore that is being deleted, and then removes the finalizer from the
      * DataStore. Does nothing while a tenant still uses the datastore.
      *
      * @param leaving a tenant to ignore, because it no longer uses the datastore although its custom resource still
@@ -78,7 +101,11 @@ record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time tim
                         .noneMatch(tenant ->
                                 tenant.text("spec", "dataStore", "name").equals(Optional.of(name))))
                 .ifPresent(found -> {
-                    lifecycle().delete(lease, found.object());
+                    if (found.hasManagedEtcd()) {
+                        etcds().delete(lease, name);
+                    } else {
+                        lifecycle().delete(lease, found.object());
+                    }
                     objects.replace(lease, found.withoutCluster());
                 });
     }

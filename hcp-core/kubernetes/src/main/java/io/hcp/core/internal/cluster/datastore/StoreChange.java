@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.datastore;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -26,6 +27,7 @@ record StoreChange(
 
     @Override
     public void write(DataStore spec) {
+        spec.managedEtcd().ifPresent(etcd -> databases.etcds().requireApplicable(spec));
         before.ifPresentOrElse(
                 found -> {
                     StoreObjects.requireStaying(found);
@@ -33,24 +35,25 @@ record StoreChange(
                 },
                 () -> {
                     DataStoreResource fresh = DataStoreResource.fresh(cluster().namespace(), spec);
-                    boolean made = spec.cloudNativePg().isPresent();
+                    boolean made = StoreServer.isManaged(spec);
                     cluster().objects().create(lease, (made ? fresh.withCluster() : fresh).object());
                 });
     }
 
     /**
      * Deletes the DataStore. Finalizers that deleted tenants left behind do not block the deletion. The exception is a
-     * PostgreSQL cluster that the library created: deleting it would destroy the data that was kept for those tenants.
+     * cluster that the library created: deleting it would destroy the data that was kept for those tenants.
      */
     @Override
     public void remove() {
-        before.filter(found -> found.spec().cloudNativePg().isPresent())
+        before.filter(found -> StoreServer.isManaged(found.spec()))
                 .map(DataStoreResource::tenants)
                 .filter(tenants -> !tenants.isEmpty())
                 .ifPresent(tenants -> {
                     throw new HcpException(
                             ErrorKind.BLOCKED,
-                            "deleting the datastore would delete its PostgreSQL cluster, which holds the retained data of "
+                            "deleting the datastore would delete its "
+ + (before.get().hasManagedEtcd() ? "etcd" : "PostgreSQL cluster") + ", which holds the retained data of "
                                     + String.join(", ", tenants),
                             "apply these tenants again with their tenantId, and move them to another datastore with a snapshot;"
                                     + " to discard a tenant's data instead, remove its finalizer from the"

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.datastore;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -142,13 +143,13 @@ public record StoreTenants(ClusterDataStores stores, StoreObjects objects, Provi
 
     /**
      * Removes the finalizer of a deleted tenant whose data is kept. The finalizer stays if the library created the
-     * datastore's PostgreSQL cluster, because deleting the DataStore would then delete the data too.
+     * datastore's cluster, because deleting the DataStore would then delete the data too.
      */
     public void leaveData(Lease lease, TenantControlPlane tenant) {
         boolean losesData = tenant.dataStore()
                 .name()
                 .flatMap(stores::find)
-                .flatMap(DataStore::cloudNativePg)
+                .filter(StoreServer::isManaged)
                 .isPresent();
         if (!losesData) {
             leave(lease, tenant);

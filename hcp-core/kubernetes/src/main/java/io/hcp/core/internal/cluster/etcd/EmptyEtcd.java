@@ -52,7 +52,7 @@ public record EmptyEtcd(TenantReader reader, WorkloadWatch watch, EtcdSteps etcd
         }
         watch.awaitEtcd(normal, StatefulSetView::isReady, watch.deadline());
         context.apply(normal);
-        String members = etcd.roller().run(context.lease(), desired).orElse("started");
+        String members = etcd.roller().run(context.lease(), normal).orElse("started");
         reader.cache().get(seed.id()).ifPresent(secret -> reader.cache().delete(context.lease(), secret));
         // Store the uids of the PersistentVolumeClaims before they get data, so that a later loss is detected.
         etcd.recordClaims(context.lease());

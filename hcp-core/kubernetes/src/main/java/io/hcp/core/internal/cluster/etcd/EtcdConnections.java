@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.etcd;
+import io.hcp.core.internal.cluster.members.MemberConnections;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
@@ -48,14 +49,8 @@ public record EtcdConnections(
         ClusterDataStores stores) {
     private static final String USER = "hcp-maintainer";
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofHours(1);
-    /** The timeout for etcd requests. It is long because a compaction takes seconds for each 100,000 keys. */
-    private static final Duration LIMIT = Duration.ofMinutes(5);
-
-    interface Work<T, E extends Exception> {
-        T with(EtcdClient etcd) throws E;
-    }
-
-    /**
+    
+/**
      * Returns connections that reject every request once the lease is lost. Use them for anything that deletes data.
      */
     public EtcdConnections holding(Lease lease) {
@@ -66,63 +61,21 @@ public record EtcdConnections(
         Optional<StorePart> part = StorePart.of(stores, tenant);
         return part.isPresent()
                 ? part.get().keys(work)
-                : withMemberOtherThan("", etcd -> work.with(new TenantKeys(etcd.keys(), KeySpace.DEDICATED)));
+                : members().withMemberOtherThan("", etcd -> work.with(new TenantKeys(etcd.keys(), KeySpace.DEDICATED)));
     }
     /** Like {@link #withKeys}, but each request to a dedicated etcd has a short time limit. */
     public <T> T queryKeys(TenantControlPlane tenant, Function<TenantKeys, T> work) {
         Optional<StorePart> part = StorePart.of(stores, tenant);
         return part.isPresent()
                 ? part.get().keys(work::apply)
-                : query(
+                : members().query(
                         workloads.readyMembers(),
                         (etcd, endpoints) -> work.apply(new TenantKeys(etcd.keys(), KeySpace.DEDICATED)));
     }
 
-    /**
-     * Runs {@code work} on a ready etcd member other than {@code joining}. The joining member may still be a learner,
-     * and a learner rejects most requests.
-     */
-    <T, E extends Exception> T withMemberOtherThan(String joining, Work<T, E> work) throws E {
-        PodView member = workloads.readyMembers().stream()
-                .filter(pod -> !pod.name().equals(joining))
-                .findFirst()
-                .orElseThrow(this::noMember);
-        try (Pods.PodPort port = open(member);
-                EtcdClient etcd = stores.connect(address(List.of(port.url()))
-                        .withServerName(PodTopology.host(workloads.names().etcd(), member.name()))
-                        .withLimit(LIMIT))) {
-            return work.with(etcd);
-        }
-    }
-    /** Queries the first of these members, with a short time limit. */
-    @CanIgnoreReturnValue
-    <T> T query(List<PodView> members, BiFunction<EtcdClient, List<URI>, T> query) {
-        return connect(members.stream().limit(1).toList(), UnaryOperator.identity(), query);
-    }
-    /** Runs work with the endpoints of all ready members. */
-    <T> T withAllMembers(BiFunction<EtcdClient, List<URI>, T> work) {
-        return connect(workloads.readyMembers(), address -> address.withLimit(LIMIT), work);
-    }
-
-    private <T> T connect(
-            List<PodView> members, UnaryOperator<EtcdAddress> limit, BiFunction<EtcdClient, List<URI>, T> work) {
-        if (members.isEmpty()) {
-            throw noMember();
-        }
-        List<Pods.PodPort> ports = new ArrayList<>();
-        try {
-            members.forEach(member -> ports.add(open(member)));
-            List<URI> endpoints = ports.stream().map(Pods.PodPort::url).toList();
-            try (EtcdClient etcd = stores.connect(limit.apply(address(endpoints)))) {
-                return work.apply(etcd, endpoints);
-            }
-        } finally {
-            ports.forEach(Pods.PodPort::close);
-        }
-    }
-
-    private Pods.PodPort open(PodView member) {
-        return pods.open(member.name(), PodTopology.PORTS.etcdClient());
+    /** Returns the connections to the members of a dedicated etcd. */
+    public MemberConnections members() {
+        return new MemberConnections(pods, workloads, stores.connectors(), this::address, this::noMember);
     }
 
     private HcpException noMember() {
@@ -136,8 +89,7 @@ public record EtcdConnections(
     }
     /**
      * Returns the connection settings for etcd, with a newly issued client certificate. Any certificate from the etcd
-     * CA has full access. Connecting through a port-forward works, because the members' certificates are also valid for
-     * localhost.
+     * CA has full access.
      */
     private EtcdAddress address(List<URI> endpoints) {
         String secret = workloads.names().authority(Authority.ETCD);

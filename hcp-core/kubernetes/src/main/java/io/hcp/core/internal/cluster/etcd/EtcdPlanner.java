@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.etcd;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.plan.Obstacle;
@@ -43,7 +44,7 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         Optional<String> stranded = observed.repairs().strandedMember();
         int desired = PodTopology.members(plan.spec());
         List<ClusterObject> untouched = List.of();
-        if (isRecovery(observed.volumes(), members, desired)) {
+        if (ObservedMembers.isRecovery(observed.volumes(), members, desired)) {
             plan.add(
                     steps.recover(), "from " + observed.volumes().survivor().orElseThrow() + ", as the user requested");
         } else if (members.isEmpty()
@@ -93,16 +94,6 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         return plan.desired()
                 .flatMap(DesiredObjects::statefulSet)
                 .flatMap(set -> ObservedMembers.of(plan.observed(), plan.spec().name()));
-    }
-    /**
-     * Returns whether to plan the step that recovers etcd from the volume that the user chose. That volume is used only
-     * if etcd has lost its quorum. If all members are ready, the step only removes the user's annotation.
-     */
-    private static boolean isRecovery(VolumeClaims volumes, Optional<ObservedMembers> members, int desired) {
-        return volumes.survivor().isPresent()
-                && (volumes.lackQuorum(desired)
-                        || members.filter(found -> found.set().isReady() || (desired > 1 && found.mayNeedRecovery()))
-                                .isPresent());
     }
     /**
      * Adds a rolling update of etcd if the plan adds members. It runs after the API servers have been configured with

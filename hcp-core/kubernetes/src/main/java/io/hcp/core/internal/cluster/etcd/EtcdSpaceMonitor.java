@@ -67,7 +67,7 @@ public record EtcdSpaceMonitor(
             try {
                 List<PodView> members = workloads.readyMembers();
                 EtcdSpace space =
-                        connections.query(members, (etcd, endpoints) -> EtcdSpace.of(etcd, endpoints, quota(spec)));
+                        connections.members().query(members, (etcd, endpoints) -> EtcdSpace.of(etcd, endpoints, quota(spec)));
                 latest.set(Optional.of(new EtcdSpaceReport(
                         space,
                         reportedShortage(),
@@ -94,7 +94,7 @@ public record EtcdSpaceMonitor(
                             ? due.get()
                                     .relieved(connections
                                             .holding(context.lease())
-                                            .withAllMembers(
+                                            .members().withAllMembers(
                                                     (etcd, members) -> EtcdSpace.relieve(etcd, members, quota, time)))
                             : due.get();
                     latest.set(Optional.of(report.asReported()));

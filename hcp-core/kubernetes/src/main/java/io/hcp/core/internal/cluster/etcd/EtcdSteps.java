@@ -1,4 +1,9 @@
 package io.hcp.core.internal.cluster.etcd;
+import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.members.MemberContext;
+import io.hcp.core.internal.cluster.members.MemberJoin;
+import io.hcp.core.internal.cluster.members.EtcdRoll;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -74,7 +79,7 @@ public record EtcdSteps(
                         ClusterPlanBuilder.ETCD_ROLL,
                         context -> images.whileRollingEtcd(context, () -> {
                             String applied = context.applyAll(context.desired().datastore());
-                            return roller.run(context.lease(), context.desired())
+                            return roller.run(context.lease(), members(context).statefulSet())
                                     .orElse(applied);
                         }))
                 .with(Downtime.MEMBERS_IN_TURN);
@@ -86,10 +91,7 @@ public record EtcdSteps(
 
     private String replaceRenewed(StepContext context) {
         images.beforeMembersJoin(context);
-        String replaced = join.replace(
-                context,
-                VolumeClaims.of(workloads.claims(), resource.require().volumes())
-                        .renewed());
+        String replaced = join.replace(members(context));
         resource.setProvenClaims(provenClaims());
         return replaced;
     }
@@ -116,13 +118,17 @@ public record EtcdSteps(
                         + "; the other members have all data");
     }
 
+    private MemberContext members(StepContext context) {
+        return new TenantMembers(context, resource, status);
+    }
+
     ClusterStep addMembers() {
         return ClusterStep.of(StepIds.ADD_MEMBERS, Duration.ofSeconds(40), this::addMissing);
     }
 
     private String addMissing(StepContext context) {
         images.beforeMembersJoin(context);
-        String added = join.add(context, () -> recordClaims(context.lease()));
+        String added = join.add(members(context), () -> recordClaims(context.lease()));
         // Record the PersistentVolumeClaims before the join flags are removed from the StatefulSet. Without these
         // flags, a volume that the status does not list counts as empty.
         recordClaims(context.lease());
@@ -141,7 +147,9 @@ public record EtcdSteps(
                             .orElseThrow(context::changedMeanwhile);
                     List<ClusterObject> objects = context.desired().datastore();
                     context.applyAll(objects.subList(0, objects.size() - 1));
-                    String evidence = recovery.isolate(context, claim) + "; " + addMissing(context);
+                    // A tenant that was recreated from kept volumes has no PersistentVolumeClaim UIDs in its status yet.
+                    starter.recordClaimsWithData(context.lease(), workloads.claims());
+                    String evidence = recovery.isolate(members(context), claim) + "; " + addMissing(context);
                     resource.edit(context.lease(), TenantResource::recovered);
                     return evidence;
                 })

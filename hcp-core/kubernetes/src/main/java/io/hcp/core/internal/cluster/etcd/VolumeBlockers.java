@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.etcd;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.TenantControlPlane;

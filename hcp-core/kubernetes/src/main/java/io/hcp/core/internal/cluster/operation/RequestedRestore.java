@@ -1,4 +1,6 @@
 package io.hcp.core.internal.cluster.operation;
+import java.util.List;
+import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 
 import io.hcp.api.Operation;
 import io.hcp.api.error.ErrorKind;
@@ -46,6 +48,10 @@ record RequestedRestore(UnderCluster cluster, Time time, RequestHandler requestH
      * @param begun receives the started operation, so that the caller can cancel it
      */
     Map<String, Object> execute(Request request, Consumer<Operation> begun) {
+        if (request.dataStore().isPresent()) {
+            restoreDataStore(request, request.dataStore().get());
+            return Map.of("endedAt", cluster.serverTime(time.instant()).toString());
+        }
         Optional<String> recorded = recordedEnd(request);
         if (recorded.isPresent()) {
             noteDone(request, recorded.get()); // An earlier attempt may have written only one of the two records.
@@ -97,11 +103,15 @@ record RequestedRestore(UnderCluster cluster, Time time, RequestHandler requestH
 
     /** Throws if the request or its tenant was deleted before the restore acquired the tenant's lease. */
     private void confirm(Request request, Optional<String> uid) {
+        requirePresent(request);
+        target().requireUnchanged(request, uid);
+    }
+
+    private void requirePresent(Request request) {
         if (!note(request, Request::running)) {
             throw new HcpException(
                     ErrorKind.CANCELLED, request + " was deleted", "create it again if you still need it");
         }
-        target().requireUnchanged(request, uid);
     }
 
     /**
@@ -117,10 +127,42 @@ record RequestedRestore(UnderCluster cluster, Time time, RequestHandler requestH
     }
 
     /**
-     * Restores the tenant from a TenantSnapshot. Holds the snapshot's Lease meanwhile, so that no process deletes the
-     * snapshot.
+     * Restores a managed etcd, unless an earlier attempt has done so. The ID of the restore has a digest of the request's
+     * name and spec, so that a TenantOperation that GitOps creates again is recognized too.
      */
+    private void restoreDataStore(Request request, String store) {
+        String sameRequest = DoneOperations.key(request) + "/";
+        String id = sameRequest + request.object().uid().orElseThrow();
+        List<String> done = new ClusterDataStores(cluster, time).restores(store);
+        if (done.contains(id)) {
+            return;
+        }
+        if (done.stream().anyMatch(earlier -> earlier.startsWith(sameRequest))) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "datastore \"%s\" was already restored by a TenantOperation with the same name and spec".formatted(store),
+                    "to restore again and overwrite the data written since then, create a TenantOperation with a different name");
+        }
+        withSnapshot(
+                request,
+                (file, identity, digest) ->
+                        requestHandler.restoreDataStore(store, file, identity, digest, id, () -> requirePresent(request)));
+    }
+
     private void restoreSnapshot(Request request, Consumer<Operation> begun, Optional<String> uid) {
+        withSnapshot(request, (file, identity, digest) -> {
+            Operation work =
+                    requestHandler.restore(request.tenant(), file, identity, digest, () -> confirm(request, uid));
+            await(request, work, begun, uid.isEmpty());
+        });
+    }
+
+    private interface Restore {
+        void from(String file, String identity, Optional<String> digest);
+    }
+
+    /** Holds the Lease of the TenantSnapshot during a restore, so that no process deletes the snapshot. */
+    private void withSnapshot(Request request, Restore restore) {
         String name = request.asked("restore", "snapshot").orElse("");
         String secret = request.asked("restore", "identity", "secretName").orElse("");
         // Check the snapshot first. If it is still being taken, this gives a clearer error than its held Lease.
@@ -129,11 +171,7 @@ record RequestedRestore(UnderCluster cluster, Time time, RequestHandler requestH
         try {
             String identity = secrets.entries(secret).apply("identity").strip();
             ClusterObject snapshot = completedSnapshot(name);
-            String file = snapshot.text("status", "file").orElseThrow();
-            Optional<String> digest = snapshot.text("status", "digest");
-            Operation work =
-                    requestHandler.restore(request.tenant(), file, identity, digest, () -> confirm(request, uid));
-            await(request, work, begun, uid.isEmpty());
+            restore.from(snapshot.text("status", "file").orElseThrow(), identity, snapshot.text("status", "digest"));
         } finally {
             kept.close();
         }

@@ -49,7 +49,8 @@ record RequestedWork(
         Optional<Request> outcome = request.outcome();
         if (outcome.isPresent()
                 && (isSnapshot
-                        || ChangeRequests.isOne(request)
+                        || request.dataStore().isPresent()
+|| ChangeRequests.isOne(request)
                         || !outcome.get().isDone())) {
             cluster.objects().replaceStatus(lease, outcome.get().object());
             return false;
@@ -63,7 +64,7 @@ record RequestedWork(
                                         .orElseGet(() -> found.done(changes.result(request))))
                         && waiting.isPresent();
             }
-            if (!isSnapshot) {
+            if (!isSnapshot && request.dataStore().isEmpty()) {
                 requireNew(request, outcome);
             }
             boolean unused = note(request, Request::running);
@@ -147,8 +148,14 @@ record RequestedWork(
 
     private Map<String, Object> snapshot(Request request) {
         requirePresent(request);
+        String recipient = request.asked("recipient").orElse("");
+        if (request.dataStore().isPresent()) {
+            RequestHandler.WrittenStore store =
+                    requestHandler.snapshotDataStore(request.dataStore().get(), recipient);
+            return Map.of("file", store.file(), "digest", store.digest(), "takenAt", store.snapshot().takenAt().toString());
+        }
         Written written = requestHandler.snapshot(
-                request.tenant(), request.asked("recipient").orElse(""));
+                request.tenant(), recipient);
         TenantSnapshot taken = written.snapshot();
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("file", written.file());

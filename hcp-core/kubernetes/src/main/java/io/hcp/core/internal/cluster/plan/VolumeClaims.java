@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.plan;
+import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.plan.Obstacle;
@@ -60,6 +61,15 @@ public record VolumeClaims(
      * @param claims the names of the terminating PersistentVolumeClaims
      */
     public static Obstacle deleted(String tenant, List<String> claims) {
+        Optional<String> store = new TenantNames("", tenant).dataStore();
+        if (store.isPresent()) {
+            return new Obstacle(
+                    ErrorKind.BLOCKED,
+                    "PersistentVolumeClaims of datastore \"%s\" are being deleted and will be removed when their pods end: %s"
+                            .formatted(store.get(), String.join(", ", claims)),
+                    "if most members keep their volumes, delete the pods of these claims one at a time, and they are replaced."
+                            + " Otherwise take a snapshot of the datastore and restore it, which gives it new volumes");
+        }
         return new Obstacle(
                 ErrorKind.BLOCKED,
                 "PersistentVolumeClaims of tenant \"%s\" are being deleted and will be removed when their pods end: %s; the data of these etcd members would be lost, which with a single member is all of the tenant's data"

@@ -6,7 +6,7 @@ import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.endpoint.EndpointPlanner;
 import io.hcp.core.internal.cluster.etcd.EtcdPlanner;
-import io.hcp.core.internal.cluster.etcd.ObservedMembers;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.etcd.VolumeBlockers;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.StepIds;

@@ -88,7 +88,7 @@ record Pods(ObjectMetadata objectMetadata, String component, PodProfile profile,
 
     PodSpecBuilder spec(RegistrySettings registry) {
         return new PodSpecBuilder()
-                .withServiceAccountName(objectMetadata.names().controlPlane())
+                .withServiceAccountName(objectMetadata.names().serviceAccount())
                 .withAutomountServiceAccountToken(false)
                 .withEnableServiceLinks(false)
                 .withDnsConfig(impatient())

@@ -1,4 +1,6 @@
 package io.hcp.core.internal.cluster.render;
+import java.util.Optional;
+import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.model.Component;
 import io.hcp.pki.Authority;
@@ -7,10 +9,42 @@ import java.util.Map;
 /**
  * The names of a tenant's objects. The Secrets of the CAs and the kubeconfig follow Cluster API's naming.
  *
+ * <p>The etcd of a DataStore is rendered and labelled like that of a tenant named {@code STORE.datastore}, a name that
+ * no tenant can have. See {@link #ofDataStore}.
+ *
  * @param tenant the tenant's name, which is the prefix of the objects' names
  */
 public record TenantNames(String namespace, String tenant) {
     private static final String RECORD_COPY = ".record-";
+
+    private static final String DATA_STORE = ".datastore";
+
+    /** Returns the names of the etcd that the library runs for a DataStore. */
+    public static TenantNames ofDataStore(String namespace, String store) {
+        return new TenantNames(namespace, store + DATA_STORE);
+    }
+
+    /** Returns the name of the DataStore, if these are the names of a DataStore's etcd. */
+    public Optional<String> dataStore() {
+        return tenant.endsWith(DATA_STORE)
+                ? Optional.of(tenant.substring(0, tenant.length() - DATA_STORE.length()))
+                : Optional.empty();
+    }
+
+    /** Returns {@code tenant} or {@code datastore}, for messages. */
+    public String ownerKind() {
+        return dataStore().isPresent() ? "datastore" : "tenant";
+    }
+
+    /** Returns the custom resource as kubectl takes it, for example {@code tcp acme}. */
+    public String resource() {
+        return dataStore().map("datastores.hcp.io "::concat).orElse("tcp " + tenant);
+    }
+
+    /** Returns the name of the ServiceAccount of all pods. */
+    public String serviceAccount() {
+        return dataStore().isPresent() ? etcd() : controlPlane();
+    }
 
     /** Returns the name of the control plane's Deployment, Service, PodDisruptionBudget and ServiceAccount. */
     public String controlPlane() {
@@ -24,7 +58,7 @@ public record TenantNames(String namespace, String tenant) {
 
     /** Returns the name of etcd's StatefulSet, headless Service and PodDisruptionBudget. */
     public String etcd() {
-        return tenant + "-etcd";
+        return dataStore().map(StoreServer::managedEtcd).orElse(tenant + "-etcd");
     }
 
     /**

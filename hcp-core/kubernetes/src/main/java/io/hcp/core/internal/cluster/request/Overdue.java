@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.request;
+import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.core.internal.cluster.form.ShortList;
 import java.time.Instant;
@@ -21,9 +22,11 @@ public record Overdue(String tenant, Optional<Instant> last, boolean ready) {
     }
 
     private String text() {
-        return "tenant %s has %s%s"
+        TenantNames names = new TenantNames("", tenant);
+        return "%s %s has %s%s"
                 .formatted(
-                        tenant,
+                        names.ownerKind(),
+                        names.dataStore().orElse(tenant),
                         last.map(moment -> "no snapshot since " + moment).orElse("no snapshot"),
                         ready ? "" : ", and is not ready");
     }

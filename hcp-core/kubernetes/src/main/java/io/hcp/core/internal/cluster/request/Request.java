@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.request;
+import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -32,9 +33,15 @@ public record Request(ClusterObject object) {
     private static final String MESSAGE = "message";
     private static final String STARTED = "startedAt";
 
-    /** Returns {@code spec.tenant}. */
+    /** Returns {@code spec.tenant}, or {@code STORE.datastore} if the request is about a whole datastore. */
     public String tenant() {
-        return asked("tenant").orElse("");
+        return asked("tenant")
+                .or(() -> dataStore().map(store -> TenantNames.ofDataStore("", store).tenant()))
+                .orElse("");
+    }
+
+    public Optional<String> dataStore() {
+        return asked("dataStore");
     }
 
     public Optional<String> asked(String... path) {

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.request;
+import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -33,9 +34,17 @@ public record Schedule(ClusterObject object) {
         return object.name();
     }
 
+    /** Whether the schedule covers a tenant. One that lists only datastores covers none. */
     public boolean isFor(String tenant) {
         List<String> tenants = object.texts(SPEC, "tenants");
-        return tenants.isEmpty() || tenants.contains(tenant);
+        return tenants.contains(tenant) || (tenants.isEmpty() && dataStores().isEmpty());
+    }
+
+    /** Returns the datastores, named as {@link Request#tenant} names them. */
+    public List<String> dataStores() {
+        return object.texts(SPEC, "dataStores").stream()
+                .map(store -> TenantNames.ofDataStore("", store).tenant())
+                .toList();
     }
 
     public long keep() {
@@ -58,6 +67,7 @@ public record Schedule(ClusterObject object) {
      * object may not exist in the cluster yet.
      */
     public ClusterObject last(String tenant, Optional<Instant> keysChanged, Instant now) {
+        Optional<String> store = new TenantNames("", tenant).dataStore();
         Instant regular = moment(tenant, now);
         Instant due = keysChanged
                 .filter(moment -> moment.isAfter(regular) && !moment.isAfter(now))
@@ -67,8 +77,8 @@ public record Schedule(ClusterObject object) {
                 .with(Map.of(LABEL, object.name()), "metadata", "labels")
                 .with(
                         Map.of(
-                                "tenant",
-                                tenant,
+                                store.isPresent() ? "dataStore" : "tenant",
+                                store.orElse(tenant),
                                 "recipient",
                                 object.text(SPEC, "recipient").orElse("")),
                         SPEC);

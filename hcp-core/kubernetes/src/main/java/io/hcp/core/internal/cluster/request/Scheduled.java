@@ -20,7 +20,7 @@ public record Scheduled(ClusterObject object, Instant moment) {
      * schedule label. Names cannot be edited, so changing the label cannot make another schedule delete the snapshot.
      */
     public static Optional<Scheduled> of(ClusterObject object) {
-        String tenant = object.text("spec", "tenant").orElse("");
+        String tenant = new Request(object).tenant();
         return object.label(Schedule.LABEL)
                 .filter(schedule -> object.name().startsWith(tenant + "-" + schedule + "-"))
                 .flatMap(schedule -> Schedule.moment(object))
@@ -32,7 +32,7 @@ public record Scheduled(ClusterObject object, Instant moment) {
     }
 
     public String tenant() {
-        return object.text("spec", "tenant").orElse("");
+        return new Request(object).tenant();
     }
 
     /** Returns the names of the schedule and the tenant. */

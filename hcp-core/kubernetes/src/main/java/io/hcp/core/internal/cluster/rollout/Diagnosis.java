@@ -197,9 +197,12 @@ public final class Diagnosis {
 
     /** Returns the advice to append to a remedy when etcd has no quorum. */
     public static String ifVolumesAreLost(String tenant) {
-        return (" (if volumes have lost their data, restore the tenant from a snapshot, or set spec.lifecycle.deletionPolicy"
-                        + " to Retain if it is being deleted; or, if one volume still has the data, keep"
-                        + " that one and delete the others: kubectl annotate tcp %s %s=CLAIM)")
-                .formatted(tenant, TenantResource.RECOVER_FROM);
+        TenantNames names = new TenantNames("", tenant);
+        String retain = names.dataStore().isPresent()
+                ? ""
+                : ", or set spec.lifecycle.deletionPolicy to Retain if it is being deleted";
+        return (" (if volumes have lost their data, restore the %s from a snapshot%s; or, if one volume still has the data,"
+                        + " keep that one and delete the others: kubectl annotate %s %s=CLAIM)")
+                .formatted(names.ownerKind(), retain, names.resource(), TenantResource.RECOVER_FROM);
     }
 }

@@ -1,4 +1,6 @@
 package io.hcp.core.internal.cluster.rollout;
+import io.hcp.core.internal.cluster.state.AppliedObjects;
+import io.hcp.core.internal.cluster.state.WaitReporter;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
@@ -28,7 +30,7 @@ import java.util.function.Predicate;
  * template that the operation has applied. Such pods may become ready, but lack the keys that later steps rely on.
  */
 public record WorkloadWatch(
-        UnderCluster cluster, Time time, ObjectCache cache, ClusterJournal journal, PodDiagnostics diagnostics) {
+        UnderCluster cluster, Time time, AppliedObjects cache, WaitReporter reporter, PodDiagnostics diagnostics) {
     public static final Duration LIMIT = Duration.ofMinutes(10);
 
     private static final Duration FIRST_DIAGNOSIS = Duration.ofSeconds(15);
@@ -176,7 +178,7 @@ public record WorkloadWatch(
             }
             throw e;
         }
-        journal.waitingFor(finding);
+        reporter.waitingFor(finding);
         return finding;
     }
     /**

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.snapshot;
+import java.util.LinkedHashMap;
 
 import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -109,6 +110,15 @@ public final class Schedules {
         return snapshots.values().stream().filter(snapshot -> !snapshot.isInFuture(now));
     }
 
+    /** Returns the tenants and datastores of a schedule. A datastore always counts as ready, so a failure is shown. */
+    private Map<String, Tenant> covered(Schedule schedule) {
+        Map<String, Tenant> covered = new LinkedHashMap<>(tenants);
+        covered.keySet().removeIf(name -> !schedule.isFor(name));
+        schedule.dataStores()
+                .forEach(store -> covered.put(store, new Tenant(true, Optional.empty(), Optional.empty(), Optional.empty())));
+        return covered;
+    }
+
     private boolean isSettled(Instant now) {
         return now.isAfter(begun.plus(SETTLE));
     }
@@ -123,8 +133,8 @@ public final class Schedules {
         if (isSettled(now)) {
             schedules
                     .values()
-                    .forEach(schedule -> tenants.forEach((name, tenant) -> {
-                        if (tenant.ready() && schedule.isFor(name)) {
+                    .forEach(schedule -> covered(schedule).forEach((name, tenant) -> {
+                        if (tenant.ready()) {
                             due.add(schedule.last(name, tenant.keysChanged(), now));
                         }
                     }));
@@ -182,13 +192,13 @@ public final class Schedules {
     private List<Overdue> overdue(Schedule schedule, Map<List<String>, Instant> newest, Instant now) {
         Duration limit = schedule.interval().multipliedBy(3).dividedBy(2);
         List<Overdue> overdue = new ArrayList<>();
-        tenants.forEach((name, tenant) -> {
+        covered(schedule).forEach((name, tenant) -> {
             Optional<Instant> last = Optional.ofNullable(newest.get(List.of(schedule.name(), name)));
             Instant since = Stream.of(last.or(tenant::created), created(schedule.object()))
                     .flatMap(Optional::stream)
                     .max(Comparator.naturalOrder())
                     .orElse(begun);
-            if (schedule.isFor(name) && since.plus(limit).isBefore(now)) {
+            if (since.plus(limit).isBefore(now)) {
                 overdue.add(new Overdue(name, last, tenant.ready()));
             }
         });
@@ -201,6 +211,9 @@ public final class Schedules {
      * the same name.
      */
     private boolean isOfPresentTenant(Scheduled snapshot) {
+        if (new Request(snapshot.object()).dataStore().isPresent()) {
+            return snapshot.hasFile();
+        }
         return snapshot.hasFile()
                 && Optional.ofNullable(tenants.get(snapshot.tenant()))
                         .filter(tenant -> snapshot.tenantId().isEmpty()

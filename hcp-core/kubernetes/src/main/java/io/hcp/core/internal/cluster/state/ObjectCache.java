@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * cleared when the custom resource is deleted or has a different uid, because a new tenant with the same name has
  * different keys. Thread-safe.
  */
-public final class ObjectCache {
+public final class ObjectCache implements AppliedObjects {
     private final TenantNames names;
     private final ClusterObjects objects;
     private final TenantResourceClient resource;
@@ -137,6 +137,7 @@ public final class ObjectCache {
         return secrets().clusterAuthority();
     }
 
+    @Override
     public synchronized Optional<ClusterObject> get(String id) {
         dropIfReplaced();
         return Optional.ofNullable(live.get(id));
@@ -175,11 +176,13 @@ public final class ObjectCache {
      * Returns an object as the running operation last applied it, or else as it is cached. The two can differ, because
      * a preview lists the objects into this cache without holding the lease.
      */
+    @Override
     public synchronized Optional<ClusterObject> lastApplied(String id) {
         Optional<ClusterObject> cached = get(id);
         return Optional.ofNullable(applied.get(id)).or(() -> cached);
     }
 
+    @Override
     public synchronized void forgetApplied() {
         applied.clear();
     }

@@ -1,4 +1,4 @@
-package io.hcp.core.internal.cluster.etcd;
+package io.hcp.core.internal.cluster.members;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.etcd.EtcdCluster;
@@ -29,9 +29,8 @@ import java.util.function.Function;
  */
 public record MemberJoin(
         TenantNames names,
-        TenantResourceClient resource,
         TenantWorkloads workloads,
-        EtcdConnections connections,
+        MemberConnections connections,
         EtcdRoll roll,
         MemberWait waits) {
     /**
@@ -41,12 +40,13 @@ public record MemberJoin(
     private static final Duration CHANGE_LIMIT = Duration.ofMinutes(1);
 
     /**
-     * Replaces the etcd members whose PersistentVolumeClaims ({@code claims}) were recreated. A member that becomes
+     * Replaces the etcd members whose PersistentVolumeClaims were recreated. A member that becomes
      * ready and voting by itself is left alone.
      */
-    String replace(StepContext context, List<String> claims) {
-        EtcdObjects rendered = context.objects().etcd();
-        DesiredObjects desired = context.desired();
+    public String replace(MemberContext context) {
+        List<String> claims = VolumeClaims.of(workloads.claims(), context.recordedVolumes()).renewed();
+        EtcdObjects rendered = context.etcd(context.members());
+        ClusterObject statefulSet = context.statefulSet();
         List<String> replaced = new ArrayList<>();
         for (String claim : claims) {
             String member = names.memberOf(claim);
@@ -55,8 +55,8 @@ public record MemberJoin(
                 replaced.add(member);
             }
         }
-        context.apply(desired.statefulSet().orElseThrow());
-        String rolled = roll.run(context.lease(), desired).orElse("nothing else to do");
+        context.apply(statefulSet);
+        String rolled = roll.run(context.lease(), statefulSet).orElse("nothing else to do");
         return replaced.isEmpty()
                 ? "all members have their data"
                 : "replaced " + String.join(", ", replaced) + "; " + rolled;
@@ -65,11 +65,11 @@ public record MemberJoin(
      * Adds the missing etcd members one at a time. A member whose PersistentVolumeClaim was recreated has no data, so
      * it counts as missing even if etcd still lists it.
      */
-    String add(StepContext context, Runnable afterEach) {
-        int desired = PodTopology.members(context.spec());
+    public String add(MemberContext context, Runnable afterEach) {
+        int desired = context.members();
         repairSingleMember(context);
         List<String> withData = VolumeClaims.of(
-                        workloads.claims(), resource.require().volumes())
+                        workloads.claims(), context.recordedVolumes())
                 .preexisting();
         // Only one of two members has data. It has a quorum only if the other member was still a learner. The planner
         // cannot know that, so wait until the member with data is ready.
@@ -82,7 +82,7 @@ public record MemberJoin(
             if (withData.contains(names.claim(member))
                     ? ordinal > 0 && !isVoting(context, member)
                     : !wasAdded(context, member)) {
-                join(context, member, EtcdStart.withMembers(context, Math.max(ordinal + 1, members())));
+                join(context, member, context.etcd(Math.max(ordinal + 1, members())));
                 added.add(member);
                 afterEach.run();
             }
@@ -90,7 +90,7 @@ public record MemberJoin(
         return added.isEmpty() ? "all members are voting members" : "added " + String.join(", ", added);
     }
 
-    private boolean wasAdded(StepContext context, String member) {
+    private boolean wasAdded(MemberContext context, String member) {
         return workloads.pod(member).isPresent() && waits.becomesReady(member) && isVoting(context, member);
     }
 
@@ -101,10 +101,10 @@ public record MemberJoin(
      * If etcd has a single member and that member does not become ready, restarts it with the new pod template. No
      * other member can be added until it is ready, because it holds the only copy of the data.
      */
-    private void repairSingleMember(StepContext context) {
+    private void repairSingleMember(MemberContext context) {
         String member = names.member(0);
         if (members() == 1 && !waits.becomesReady(member)) {
-            context.apply(EtcdStart.withMembers(context, 1).statefulSet());
+            context.apply(context.etcd(1).statefulSet());
             workloads
                     .pod(member)
                     .filter(pod -> workloads
@@ -119,7 +119,7 @@ public record MemberJoin(
      * Whether etcd lists the member as voting. A member that an earlier attempt added may be ready and still be a
      * learner.
      */
-    private boolean isVoting(StepContext context, String member) {
+    private boolean isVoting(MemberContext context, String member) {
         return call(
                 context,
                 member,
@@ -140,7 +140,7 @@ public record MemberJoin(
      * Adds the member as a learner, and promotes it to a voting member. Any existing pod and PersistentVolumeClaim of
      * the member are deleted: the pod has the wrong flags, and the data belongs to a member that etcd has removed.
      */
-    private void join(StepContext context, String member, EtcdObjects rendered) {
+    private void join(MemberContext context, String member, EtcdObjects rendered) {
         ClusterObjects objects = workloads.objects();
         long learner = call(context, member, CHANGE_LIMIT, etcd -> addLearner(etcd, member));
         ClusterObject joining =
@@ -186,8 +186,8 @@ public record MemberJoin(
     }
 
     @CanIgnoreReturnValue
-    private <T> T call(StepContext context, String member, Duration limit, Function<EtcdCluster, T> call) {
-        EtcdConnections held = connections.holding(context.lease());
+    private <T> T call(MemberContext context, String member, Duration limit, Function<EtcdCluster, T> call) {
+        MemberConnections held = connections.holding(context.lease());
         return waits.retry(
                 context.lease(),
                 member,

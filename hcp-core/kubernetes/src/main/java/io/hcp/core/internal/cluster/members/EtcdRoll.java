@@ -1,4 +1,5 @@
-package io.hcp.core.internal.cluster.etcd;
+package io.hcp.core.internal.cluster.members;
+import io.hcp.core.internal.cluster.state.WaitReporter;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -38,9 +39,9 @@ import org.slf4j.LoggerFactory;
 public record EtcdRoll(
         Time time,
         TenantWorkloads workloads,
-        ClusterJournal journal,
+        WaitReporter reporter,
         WorkloadWatch watch,
-        EtcdConnections connections) {
+        MemberConnections connections) {
     /**
      * How long the replacement of an unready member gets to start, before the next member is stopped. The wait is
      * needed because an unready member may still count towards the quorum.
@@ -52,15 +53,15 @@ public record EtcdRoll(
     private static final Logger LOG = LoggerFactory.getLogger(EtcdRoll.class);
 
     /** Runs the rolling update. Returns a message that lists the replaced members, or empty if none was outdated. */
-    public Optional<String> run(Lease lease, DesiredObjects desired) {
-        Set<String> replaced = new Run(lease).replaceAll(desired.statefulSet().orElseThrow());
+    public Optional<String> run(Lease lease, ClusterObject statefulSet) {
+        Set<String> replaced = new Run(lease).replaceAll(statefulSet);
         return replaced.isEmpty() ? Optional.empty() : Optional.of("replaced " + String.join(", ", replaced));
     }
     /**
      * Deletes a member's pod. Throws if the pod's PersistentVolumeClaim is terminating, because the data would be
      * deleted with the pod.
      */
-    void deletePod(Lease lease, PodView member) {
+    public void deletePod(Lease lease, PodView member) {
         requireClaim(member);
         workloads.objects().delete(lease, member.object());
     }
@@ -188,7 +189,7 @@ public record EtcdRoll(
                     || pods.stream().filter(PodView::isReady).count() > set.replicas() / 2;
             if (dispensable || staysUnready(member, pods)) {
                 deletePod(lease, member);
-                outage(set).ifPresent(finding -> journal.waitingFor(Optional.of(finding)));
+                outage(set).ifPresent(finding -> reporter.waitingFor(Optional.of(finding)));
                 replaced.add(member.name());
                 workloads.awaitPod(member.name(), patience(), successorOf(member));
             }
@@ -220,7 +221,7 @@ public record EtcdRoll(
                             "DisruptionBudget",
                             "a PodDisruptionBudget blocks the eviction of etcd member " + member.name() + ": " + why,
                             "run kubectl describe poddisruptionbudgets to find the unhealthy pods"));
-            journal.waitingFor(refused.or(() -> outage(set)));
+            reporter.waitingFor(refused.or(() -> outage(set)));
             if (refused.isEmpty()) {
                 replaced.add(member.name());
                 refusals = new Backoff(time, FIRST_PAUSE, LONGEST_PAUSE);

@@ -1,4 +1,4 @@
-package io.hcp.core.internal.cluster.etcd;
+package io.hcp.core.internal.cluster.members;
 
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
@@ -16,24 +16,19 @@ import java.util.List;
  * completed, because members that have joined since may have newer data.
  */
 public record QuorumRecovery(
-        TenantResourceClient resource,
         TenantWorkloads workloads,
-        StatusWriter status,
-        EtcdStart start,
         EtcdRoll roll,
         MemberWait waits) {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** Makes the member that uses the PersistentVolumeClaim {@code claim} the only member of the etcd cluster. */
-    String isolate(StepContext context, String claim) {
+    public String isolate(MemberContext context, String claim) {
         Lease lease = context.lease();
-        int desired = PodTopology.members(context.spec());
+        int desired = context.members();
         String survivor = workloads.names().memberOf(claim);
-        EtcdObjects etcd = EtcdStart.withMembers(context, VolumeClaims.ordinal(claim) + 1);
-        // A tenant that was recreated from kept volumes has no PersistentVolumeClaim UIDs in its status yet.
-        start.recordClaimsWithData(lease, workloads.claims());
+        EtcdObjects etcd = context.etcd(VolumeClaims.ordinal(claim) + 1);
         boolean othersAreEmpty = VolumeClaims.of(
-                        workloads.claims(), resource.require().volumes())
+                        workloads.claims(), context.recordedVolumes())
                 .lackQuorum(desired);
         if (!waits.becomesReady(survivor)
                 && (othersAreEmpty || (desired > 1 && workloads.readyMembers().isEmpty()))) {
@@ -48,7 +43,7 @@ public record QuorumRecovery(
                 .filter(pod -> pod.mentions(EtcdObjects.FORCED))
                 .isPresent()) {
             if (!othersAreEmpty) {
-                abandonOthers(lease, claim, survivor);
+                abandonOthers(context, claim, survivor);
             }
             context.apply(etcd.joining(List.of(survivor)));
             restart(lease, survivor);
@@ -59,14 +54,13 @@ public record QuorumRecovery(
      * Removes the other etcd members, but only after the surviving member is ready. This order is used when it is
      * unknown which volumes are empty: the survivor must prove that it has data before other volumes are deleted.
      */
-    private void abandonOthers(Lease lease, String claim, String survivor) {
+    private void abandonOthers(MemberContext context, String claim, String survivor) {
         waits.requireSurvivor(survivor);
-        status.replaceVolumes(
-                lease,
+        context.replaceVolumes(
                 workloads.claims().stream()
                         .filter(found -> found.name().equals(claim))
                         .toList());
-        removeOthers(lease, claim, survivor);
+        removeOthers(context.lease(), claim, survivor);
     }
     /**
      * Deletes the PersistentVolumeClaims and pods of all members except the survivor. These members must rejoin without

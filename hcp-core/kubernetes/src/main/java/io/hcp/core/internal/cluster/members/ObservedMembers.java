@@ -1,4 +1,4 @@
-package io.hcp.core.internal.cluster.etcd;
+package io.hcp.core.internal.cluster.members;
 
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -22,7 +22,7 @@ public record ObservedMembers(StatefulSetView set) {
      * Returns the names of the PersistentVolumeClaims that were recreated, and so have lost their data. The list is
      * empty unless a member is unready while the other members still form a quorum.
      */
-    List<String> lost(VolumeClaims volumes) {
+    public List<String> lost(VolumeClaims volumes) {
         return set.readyReplicas() < set.replicas() && 2 * set.readyReplicas() > set.replicas()
                 ? volumes.renewed()
                 : List.of();
@@ -31,17 +31,17 @@ public record ObservedMembers(StatefulSetView set) {
      * Returns whether a user has scaled the StatefulSet down, which stopped members that have data. etcd still counts
      * these members when it computes the quorum that is needed to add a member.
      */
-    boolean isScaledDown(VolumeClaims volumes, int desired) {
+    public boolean isScaledDown(VolumeClaims volumes, int desired) {
         return volumes.preexisting().stream()
                 .mapToInt(VolumeClaims::ordinal)
                 .anyMatch(ordinal -> ordinal >= set.replicas() && ordinal < desired);
     }
     /** Whether no member is ready, or a recovery may be under way. */
-    boolean mayNeedRecovery() {
+    private boolean mayNeedRecovery() {
         return set.readyReplicas() <= 0 || isJoining() || set.template().mentions(EtcdObjects.FORCED);
     }
     /** Whether members are missing. Also true if all pods exist but the last member may still be a learner. */
-    boolean areFewerThan(int desired) {
+    public boolean areFewerThan(int desired) {
         return set.replicas() < desired || isJoining();
     }
 
@@ -56,17 +56,29 @@ public record ObservedMembers(StatefulSetView set) {
     }
 
     /** Returns whether the StatefulSet has the temporary template of a restore, as in a backup from that moment. */
-    boolean isSeeded() {
+    public boolean isSeeded() {
         return isSeeded(set.template());
     }
 
-    static boolean isSeeded(PodView pod) {
+    public static boolean isSeeded(PodView pod) {
         return pod.initContainers().stream().anyMatch(container -> container.mentions(EtcdObjects.SEEDING));
     }
 
-    String shortage(int desired) {
+    public String shortage(int desired) {
         return set.replicas() < desired
                 ? "%d of %d members exist".formatted(set.replicas(), desired)
                 : "a member may still be a learner";
     }
+
+    /**
+     * Returns whether to plan the step that recovers etcd from the volume that the user chose. That volume is used only
+     * if etcd has lost its quorum. If all members are ready, the step only removes the user's annotation.
+     */
+    public static boolean isRecovery(VolumeClaims volumes, Optional<ObservedMembers> members, int desired) {
+        return volumes.survivor().isPresent()
+                && (volumes.lackQuorum(desired)
+                        || members.filter(found -> found.set().isReady() || (desired > 1 && found.mayNeedRecovery()))
+                                .isPresent());
+    }
+
 }

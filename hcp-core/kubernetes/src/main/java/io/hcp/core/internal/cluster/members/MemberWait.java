@@ -1,4 +1,5 @@
-package io.hcp.core.internal.cluster.etcd;
+package io.hcp.core.internal.cluster.members;
+import io.hcp.core.internal.cluster.state.WaitReporter;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
@@ -27,7 +28,7 @@ public record MemberWait(
         UnderCluster cluster,
         Time time,
         TenantWorkloads workloads,
-        ClusterJournal journal,
+        WaitReporter reporter,
         PodDiagnostics diagnostics) {
     /** The time a member gets to copy all data from the others. */
     static final Duration COPY_LIMIT = Duration.ofMinutes(10);
@@ -49,12 +50,12 @@ public record MemberWait(
      */
     void requireSurvivor(String member) {
         TenantNames names = workloads.names();
-        String annotate = "kubectl annotate tcp %s %s=".formatted(names.tenant(), TenantResource.RECOVER_FROM);
+        String annotate = "kubectl annotate %s %s=".formatted(names.resource(), TenantResource.RECOVER_FROM);
         requireReady(
                 member,
                 "the other members are added once it is ready. If it is waiting for members whose volumes are lost, continue without them: "
                         + annotate + names.claim(member)
-                        + ". If its own volume is empty, put another claim in the annotation, or restore the tenant from a snapshot");
+                        + ". If its own volume is empty, put another claim in the annotation, or restore the " + names.ownerKind() + " from a snapshot");
     }
 
     void requireReady(String member, String advice) {
@@ -70,7 +71,7 @@ public record MemberWait(
             }
             diagnoses.advance();
         }
-        journal.waitingFor(Optional.empty());
+        reporter.waitingFor(Optional.empty());
     }
     /**
      * Runs an etcd call that concerns {@code member}, and retries it after transient errors until {@code limit} has
@@ -109,7 +110,7 @@ public record MemberWait(
         Optional<Finding> refusal = cluster.isBusy()
                 ? Optional.empty()
                 : workloads.etcd().flatMap(etcd -> diagnostics.refusal(etcd, member));
-        journal.waitingFor(refusal.or(() -> otherwise));
+        reporter.waitingFor(refusal.or(() -> otherwise));
         return refusal.map(finding -> new HcpException(
                 ErrorKind.COMPONENT_FAILED,
                 "etcd member " + member + " did not start: " + finding.problem(),

@@ -1,0 +1,67 @@
+package io.hcp.core.internal.cluster.datastore.etcd;
+import java.util.function.UnaryOperator;
+import io.hcp.core.internal.cluster.members.MemberConnections;
+import io.hcp.core.internal.datastore.EtcdFounding;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.cluster.render.EtcdObjects;
+import java.util.stream.Stream;
+import io.hcp.core.internal.cluster.form.Models;
+import java.util.function.Consumer;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import java.time.Clock;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import java.util.List;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
+
+/**
+ * Starts an empty etcd for a DataStore, in place of any earlier one. The new etcd refuses tenants until its pods get
+ * their normal template. After an interruption, all of this is repeated.
+ */
+record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections connections, Clock clock) {
+    /** Starts etcd, enables authentication, lets {@code fill} write to it, and then records that it has data.
+     *
+     * @param done is recorded in the same write
+     */
+    void start(Consumer<EtcdClient> fill, UnaryOperator<EtcdState> done) {
+        removeMembers(context.workloads(), context.lease());
+        context.replaceVolumes(List.of());
+        EtcdObjects closed = context.rendered().closed();
+        context.apply(closed.seed());
+        ClusterObject seeded = Models.tree(closed.seeded(EtcdFounding.firstRevision(clock.instant())));
+        context.apply(seeded);
+        watch.awaitEtcd(seeded, StatefulSetView::isReady, watch.deadline());
+        connections.holding(context.lease()).withAllMembers((etcd, endpoints) -> {
+            EtcdFounding.enableAuthentication(etcd.auth());
+            fill.accept(etcd);
+            return true;
+        });
+        context.recordVolumes();
+        context.record(state -> done.apply(state).with(EtcdState.Phase.SERVING)
+                .withVersion(context.rendered().spec().version()));
+    }
+
+    /** Deletes the members and their volumes, and waits until they are gone. */
+    static void removeMembers(TenantWorkloads workloads, Lease lease) {
+        ClusterObjects objects = workloads.objects();
+        objects.deleteAll(lease, Kind.STATEFUL_SET, workloads.names().labels());
+        List<ClusterObject> doomed = Stream.concat(
+                        workloads.members().stream().map(PodView::object), workloads.claims().stream())
+                .toList();
+        doomed.forEach(object -> objects.delete(lease, object));
+        for (ClusterObject object : doomed) {
+            if (!objects.awaitEnd(object, WorkloadWatch.LIMIT)) {
+                throw new HcpException(
+                        ErrorKind.TIMEOUT,
+                        object + " still exists after " + WorkloadWatch.LIMIT,
+                        "check its finalizers and its node, then try again");
+            }
+        }
+    }
+}

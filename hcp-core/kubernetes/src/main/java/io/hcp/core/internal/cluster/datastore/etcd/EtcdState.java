@@ -1,0 +1,82 @@
+package io.hcp.core.internal.cluster.datastore.etcd;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.Optional;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.blueprint.Blueprint;
+import java.util.stream.Stream;
+import io.hcp.core.internal.spec.value.EtcdVersions;
+
+/**
+ * What the library remembers about a DataStore's etcd. It is stored in annotations of the Secret with the members' CA,
+ * because that Secret survives a backup and a restore, and the status does not.
+ */
+record EtcdState(ClusterObject secret) {
+    static final String PHASE = "hcp.io/etcd-phase";
+
+    private static final String VERSION = "hcp.io/etcd-version";
+    private static final String REVISION = "hcp.io/render-revision";
+
+    private static final String RESTORES = "hcp.io/restores";
+    private static final int KEPT_RESTORES = 50;
+
+    /** Until the phase is {@code Serving}, etcd refuses tenants, and its volumes hold nothing that must be kept. */
+    enum Phase {
+        CREATING("Creating"),
+        RESTORING("Restoring"),
+        SERVING("Serving");
+
+        private final String text;
+
+        Phase(String text) {
+            this.text = text;
+        }
+
+        @Override
+        public String toString() {
+            return text;
+        }
+    }
+
+    /** Returns the phase. If the annotation is missing or damaged, the volumes count as having data. */
+    Phase phase() {
+        return Stream.of(Phase.values())
+                .filter(phase -> secret.annotation(PHASE).equals(Optional.of(phase.toString())))
+                .findFirst()
+                .orElse(Phase.SERVING);
+    }
+
+    /** Returns the etcd version that all members have run. */
+    Optional<String> version() {
+        return secret.annotation(VERSION).filter(version -> version.matches(EtcdVersions.FORMAT));
+    }
+
+    /** Returns the version of the rendering rules. It is fixed, so that a newer library restarts no member. */
+    int revision() {
+        return secret.annotation(REVISION)
+                .filter(text -> text.matches("[1-9][0-9]{1,3}"))
+                .map(Integer::parseInt)
+                .orElse(Blueprint.RENDER_REVISION);
+    }
+
+    EtcdState with(Phase phase) {
+        return new EtcdState(secret.withAnnotation(PHASE, phase.toString())
+                .withAnnotation(REVISION, String.valueOf(revision())));
+    }
+
+    EtcdState withVersion(String version) {
+        return new EtcdState(secret.withAnnotation(VERSION, version));
+    }
+
+    /** Returns the IDs of the latest restores that have finished, the newest first. */
+    List<String> restores() {
+        return secret.annotation(RESTORES).map(ids -> List.of(ids.split(",", -1))).orElse(List.of());
+    }
+
+    EtcdState restoredBy(String id) {
+        String ids = Stream.concat(Stream.of(id), restores().stream())
+                .limit(KEPT_RESTORES)
+                .collect(Collectors.joining(","));
+        return new EtcdState(secret.withAnnotation(RESTORES, ids));
+    }
+}

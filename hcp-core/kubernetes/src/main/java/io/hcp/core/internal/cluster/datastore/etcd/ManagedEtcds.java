@@ -1,0 +1,193 @@
+package io.hcp.core.internal.cluster.datastore.etcd;
+import java.util.function.UnaryOperator;
+import io.hcp.core.internal.cluster.members.MemberConnections;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.view.PodView;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.cluster.rollout.Diagnosis;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.members.EtcdRoll;
+import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
+import java.util.function.Function;
+import io.hcp.api.Condition;
+import io.hcp.core.internal.spec.codec.Problems;
+import java.util.function.Consumer;
+import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.rollout.PodDiagnostics;
+import java.net.URI;
+import java.util.Comparator;
+import io.hcp.core.internal.datastore.StoreAccess;
+import io.hcp.core.internal.cluster.members.MemberWait;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import java.time.Clock;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.state.Finding;
+import io.hcp.core.internal.cluster.members.MemberJoin;
+import io.hcp.core.internal.time.Time;
+import io.hcp.core.internal.cluster.state.IssuingClock;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.api.etcd.EtcdAddress;
+import java.util.List;
+import java.util.Optional;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.datastore.MemberCertificates;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
+import io.hcp.core.internal.datastore.StoreServer;
+import io.hcp.api.model.DataStore;
+import io.hcp.core.internal.spec.ManagedEtcdSpec;
+import io.hcp.api.model.Quantity;
+
+/** Creates, repairs and deletes the etcd of DataStores. Methods that take a lease need that of the DataStore. */
+public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) {
+    private static final List<Kind> SUPPORTING =
+            List.of(Kind.SECRET, Kind.SERVICE_ACCOUNT, Kind.SERVICE, Kind.DISRUPTION_BUDGET, Kind.NETWORK_POLICY);
+
+    /** The collaborators of one run. */
+    private record Run(EtcdState.Phase phase, EmptyStore empty, StoreEtcdSteps steps) {}
+
+    /** Brings etcd to the spec, and waits until each change is finished. */
+    public void make(Lease lease, DataStore spec) {
+        Run run = prepare(lease, spec);
+        if (run.phase() == EtcdState.Phase.RESTORING) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "the restore of datastore \"%s\" has not finished".formatted(spec.name()),
+                    "restore a snapshot of the datastore again");
+        }
+        if (run.phase() == EtcdState.Phase.CREATING) {
+            run.empty().start(etcd -> {}, UnaryOperator.identity());
+        }
+        run.steps().converge();
+    }
+
+    /** Replaces etcd with a new one, and lets {@code fill} write to it before tenants can connect. */
+    public void replaceData(Lease lease, DataStore spec, String id, Consumer<EtcdClient> fill) {
+        Run run = prepare(lease, spec);
+        run.steps().context().record(state -> state.with(EtcdState.Phase.RESTORING));
+        run.empty().start(fill, state -> state.restoredBy(id));
+        run.steps().converge();
+    }
+
+    /** Applies all objects except the StatefulSet, so that certificates are renewed even if nothing else can be done. */
+    private Run prepare(Lease lease, DataStore spec) {
+        TenantWorkloads workloads = workloads(spec.name());
+        StoreStatus status = new StoreStatus(cluster.objects(), time, lease, spec.name());
+        Clock clock = new IssuingClock(cluster, time).require();
+        StoreAuthorities authorities = StoreAuthorities.ensure(
+                cluster.objects(), lease, status.read(), !workloads.claims().isEmpty(), clock);
+        EtcdState state = new EtcdState(authorities.members());
+        ManagedEtcdSpec resolved = resolve(spec, state, workloads);
+        var context = new StoreMembers(
+                workloads,
+                status,
+                new SharedEtcdObjects(workloads.names(), resolved, authorities.bundle(), state.revision()),
+                new StoreMembers.Applied());
+        context.applySupporting(new MemberCertificates(
+                authorities.ofMembers(), resolved.leafValidity(), clock));
+        var diagnostics = new PodDiagnostics(workloads, cluster.objects());
+        var watch = new WorkloadWatch(cluster, time, context.applied(), status, diagnostics);
+        MemberConnections connections = connections(spec, endpoints -> access.asAdministrator(spec, endpoints));
+        var roll = new EtcdRoll(time, workloads, status, watch, connections);
+        var waits = new MemberWait(cluster, time, workloads, status, diagnostics);
+        return new Run(
+                phase(state, workloads),
+                new EmptyStore(context, watch, connections, clock),
+                new StoreEtcdSteps(
+                        context,
+                        connections,
+                        roll,
+                        new MemberJoin(workloads.names(), workloads, connections, roll, waits),
+                        new QuorumRecovery(workloads, roll, waits)));
+    }
+
+    /**
+     * Returns the phase. A backup may have brought back the Secret of an unfinished creation, so members that run the
+     * normal template and have a quorum are never treated as empty.
+     */
+    private static EtcdState.Phase phase(EtcdState state, TenantWorkloads workloads) {
+        boolean serves = state.phase() == EtcdState.Phase.CREATING
+                && workloads.readyMembers().stream().anyMatch(pod -> !ObservedMembers.isSeeded(pod));
+        return serves ? EtcdState.Phase.SERVING : state.phase();
+    }
+
+    /**
+     * Throws if the existing etcd cannot change to this spec.
+     *
+     * @throws InvalidSpecException with all problems
+     */
+    public void requireApplicable(DataStore spec) {
+        cluster.objects()
+                .get(Kind.SECRET, StoreServer.membersAuthority(spec.name()))
+                .ifPresent(secret -> resolve(spec, new EtcdState(secret), workloads(spec.name())));
+    }
+
+    /** Completes the spec with what the existing etcd runs, and throws if that etcd cannot change to it. */
+    @CanIgnoreReturnValue
+    private static ManagedEtcdSpec resolve(DataStore store, EtcdState state, TenantWorkloads workloads) {
+        ManagedEtcdSpec spec = ManagedEtcdSpec.of(store).orElseThrow();
+        Optional<Quantity> size = workloads.claims().stream()
+                .filter(any -> state.phase() != EtcdState.Phase.CREATING)
+                .flatMap(claim -> claim.text("spec", "resources", "requests", "storage").stream())
+                .map(Quantity::parse)
+                .max(Comparator.naturalOrder());
+        ManagedEtcdSpec resolved = spec.running(state.version().orElseGet(spec::version), size);
+        Problems problems = new Problems();
+        resolved.check(List.of(), problems);
+        resolved.checkAgainst(state.version(), size, problems);
+        problems.throwIfAny();
+        return resolved;
+    }
+
+    /** Returns connections to the ready members, with the credentials that {@code address} provides. */
+    public MemberConnections connections(DataStore spec, Function<List<URI>, EtcdAddress> address) {
+        return new MemberConnections(
+                cluster.pods(),
+                workloads(spec.name()),
+                access.connectors(),
+                address,
+                () -> new HcpException(
+                        ErrorKind.IO,
+                        "no etcd member of datastore \"" + spec.name() + "\" is ready",
+                        "find the cause with kubectl describe datastores.hcp.io " + spec.name() + ", then retry"));
+    }
+
+    /** Returns whether all members are ready. */
+    public Condition membersReady(DataStore spec) {
+        TenantWorkloads workloads = workloads(spec.name());
+        List<PodView> pods = workloads.members();
+        Optional<StatefulSetView> set = workloads.etcd();
+        if (set.filter(found -> found.replicas() > 0 && found.firstUnready(pods).isEmpty()).isPresent()) {
+            return new Condition(
+                    Condition.DATASTORE_MEMBERS_READY, Condition.Status.TRUE, "AllMembersReady", "all etcd members are ready");
+        }
+        return StoreStatus.unready(Diagnosis.of(pods, set, List.of(), set.map(StatefulSetView::object))
+                .orElseGet(() -> new Finding(
+                        "PodMissing",
+                        "a pod of etcd is terminating or missing",
+                        "check the events of StatefulSet " + workloads.names().etcd())));
+    }
+
+    /** Returns the IDs of the latest restores that have finished. */
+    public List<String> restores(String store) {
+        return cluster.objects()
+                .get(Kind.SECRET, StoreServer.membersAuthority(store))
+                .map(secret -> new EtcdState(secret).restores())
+                .orElse(List.of());
+    }
+
+    /** Deletes etcd with its volumes and CAs. */
+    public void delete(Lease lease, String store) {
+        TenantWorkloads workloads = workloads(store);
+        EmptyStore.removeMembers(workloads, lease);
+        SUPPORTING.forEach(kind -> cluster.objects().deleteAll(lease, kind, workloads.names().labels()));
+        StoreAuthorities.delete(cluster.objects(), lease, store);
+    }
+
+    private TenantWorkloads workloads(String store) {
+        return new TenantWorkloads(TenantNames.ofDataStore(cluster.namespace(), store), cluster.objects());
+    }
+}

@@ -1,0 +1,112 @@
+package io.hcp.core.internal.cluster.datastore.etcd;
+import io.hcp.core.internal.cluster.members.MemberConnections;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.members.EtcdRoll;
+import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.spec.value.EtcdQuota;
+import io.hcp.core.internal.datastore.EtcdSpace;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.members.MemberJoin;
+import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.api.model.Quantity;
+
+/** Executes the changes of a DataStore's etcd that has served. */
+record StoreEtcdSteps(
+        StoreMembers context, MemberConnections connections, EtcdRoll roll, MemberJoin join, QuorumRecovery recovery) {
+    /** The fraction of the quota from which a database file is defragmented, if most of it is unused. */
+    private static final double WORTH_DEFRAGMENTING = 0.5;
+
+    private static final Logger LOG = LoggerFactory.getLogger(StoreEtcdSteps.class);
+
+    /** Makes the change that is due, and then brings all members to the spec. */
+    void converge() {
+        StoreEtcdPlanner planner = observe();
+        StoreEtcdPlanner.Change change = planner.next();
+        String done =
+                switch (change) {
+                    case RECOVER -> recover(planner.volumes().survivor().orElseThrow());
+                    case START -> start(planner.volumes().members());
+                    case REPLACE -> join.replace(context);
+                    case ADD -> add();
+                    case UPDATE -> "";
+                };
+        report(done);
+        update();
+    }
+
+    private void report(String done) {
+        if (!done.isEmpty()) {
+            LOG.info("datastore {}: {}", context.status().store(), done);
+        }
+    }
+
+    private StoreEtcdPlanner observe() {
+        TenantWorkloads workloads = context.workloads();
+        ClusterObject store = context.status().read();
+        return new StoreEtcdPlanner(
+                workloads.names(),
+                workloads.etcd().map(ObservedMembers::new),
+                VolumeClaims.of(workloads.claims(), context.recordedVolumes())
+                        .choosing(store.annotation(TenantResource.RECOVER_FROM)),
+                context.members());
+    }
+
+    private String recover(String claim) {
+        if (context.recordedVolumes().isEmpty()) {
+            context.replaceVolumes(context.workloads().claims());
+        }
+        String done = recovery.isolate(context, claim) + "; " + add();
+        ConflictRetry.run(() -> context.workloads()
+                .objects()
+                .replace(context.lease(), TenantResource.recovered(context.status().read())));
+        return "recovered " + done;
+    }
+
+    /** Starts the members that have volumes, and adds the others. */
+    private String start(int withVolumes) {
+        context.apply(context.etcd(Math.min(withVolumes, context.members())).statefulSet());
+        roll.watch().awaitEtcd(context.statefulSet(), StatefulSetView::hasQuorum, roll.watch().deadline());
+        return "started etcd; " + add();
+    }
+
+    private String add() {
+        String done = join.add(context, context::recordVolumes);
+        context.recordVolumes();
+        return done;
+    }
+
+    private void update() {
+        ClusterObject statefulSet = context.statefulSet();
+        context.apply(statefulSet);
+        roll.run(context.lease(), statefulSet).ifPresent(this::report);
+        context.recordVolumes();
+        context.record(state -> state.withVersion(context.rendered().spec().version()));
+        ClusterObject seed = Models.tree(context.rendered().closed().seed());
+        ClusterObjects objects = context.workloads().objects();
+        objects.get(Kind.SECRET, seed.name()).ifPresent(found -> objects.delete(context.lease(), found));
+        if (context.workloads().readyMembers().size() == context.members()) {
+            defragmentIfSparse();
+        }
+    }
+
+    /** A full etcd is left to {@code SharedStores.relieve}, which compacts it first. */
+    private void defragmentIfSparse() {
+        Quantity quota = EtcdQuota.of(context.rendered().spec().etcd().profile());
+        long freed = connections.holding(context.lease()).withAllMembers((etcd, endpoints) -> {
+            EtcdSpace space = EtcdSpace.of(etcd, endpoints, quota);
+            boolean isSparse = space.sizeBytes() > WORTH_DEFRAGMENTING * quota.bytes()
+                    && 2 * space.usedBytes() < space.sizeBytes();
+            return isSparse && !space.full() ? EtcdSpace.reclaim(etcd, endpoints) : 0;
+        });
+        report(freed > 0 ? "defragmentation freed " + freed + " bytes" : "");
+    }
+}

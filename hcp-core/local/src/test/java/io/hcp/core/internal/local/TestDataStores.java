@@ -1,0 +1,20 @@
+package io.hcp.core.internal.local;
+import io.hcp.core.internal.component.ComponentResolver;
+import java.time.Clock;
+import java.util.Random;
+import io.hcp.core.internal.component.ResolverSettings;
+import java.nio.file.Path;
+import java.util.Map;
+import io.hcp.core.internal.datastore.Connectors;
+
+/** Opens the datastores of a data directory for tests that start no process. */
+final class TestDataStores {
+    private TestDataStores() {}
+
+    static LocalDataStores in(Path directory, Connectors connectors, Clock clock) {
+        DataDirectory data = new DataDirectory(directory);
+        var programs = new LocalPrograms(new ComponentResolver(ResolverSettings.defaults(Map.of(), directory)));
+        var ports = new LocalPortSpace(data, new PortAllocator(new Random(1)));
+        return new LocalDataStores(data, connectors, clock, new LocalManagedEtcds(data, programs, ports, Map::of));
+    }
+}

@@ -1,0 +1,202 @@
+package io.hcp.core.internal.cluster.datastore;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.junit.jupiter.api.Tag;
+import java.util.stream.IntStream;
+import java.io.IOException;
+import io.hcp.core.HostedControlPlanes;
+import java.util.function.Consumer;
+import java.nio.file.Files;
+import io.hcp.core.DataStoreFile;
+import java.nio.file.Path;
+import io.hcp.testbed.fake.Crashed;
+import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.InMemoryPods;
+import org.junit.jupiter.api.Test;
+import io.hcp.testbed.fake.UnderWorld;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import java.util.Arrays;
+import java.util.SortedMap;
+import io.hcp.core.internal.cluster.view.PodView;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A managed etcd loses volumes, is restored, or its maintainer is killed. */
+@Tag("data-safety")
+class PodsManagedEtcdLossTest extends ManagedEtcdPods {
+    /** Only the nightly build kills the process after every write. */
+    private static final int STRIDE = Boolean.getBoolean("hcp.full") ? 1 : 4;
+
+    private void begin(int members) {
+        world = new UnderWorld();
+        apply(store(members));
+        create(ACME);
+        write(ACME, "one");
+    }
+
+    @Test
+    void apply_twoOfFiveVolumesLost_replacesTheirMembers() {
+        begin(5);
+        loseVolume(0);
+        loseVolume(3);
+
+        apply(store(5));
+
+        assertSettled(store(5));
+        assertThat(stored(ACME)).containsExactly("one");
+    }
+
+    @Test
+    @Tag("remedy")
+    void apply_quorumOfVolumesLost_waitsForTheUsersChoice() {
+        begin(3);
+        loseVolume(0);
+        loseVolume(2);
+
+        assertThatThrownBy(() -> apply(store(3)))
+                .hasMessageContaining("kubectl annotate datastores.hcp.io shared hcp.io/recover-from=data-shared--etcd-1");
+        annotate("DataStore shared", "hcp.io/recover-from", "data-shared--etcd-1");
+        apply(store(3));
+
+        assertSettled(store(3));
+        assertThat(stored(ACME)).containsExactly("one");
+        assertThat(object("DataStore shared").annotation("hcp.io/recover-from")).isEmpty();
+    }
+
+    private void annotate(String id, String key, String value) {
+        try (FakeUnderCluster kubectl = world.open()) {
+            var unused = kubectl.objects().replaceAsUser(object(id).withAnnotation(key, value));
+        }
+    }
+
+    @Test
+    @Tag("remedy")
+    void apply_allVolumesLost_startsNoEmptyEtcdUntilAsked() {
+        begin(1);
+        loseVolume(0);
+
+        assertThatThrownBy(() -> apply(store(1)))
+                .hasMessageContaining("kubectl annotate --overwrite secret shared--etcd-ca hcp.io/etcd-phase=Creating");
+        assertThat(members()).noneMatch(PodView::isReady);
+
+        annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Creating");
+        apply(store(1));
+        assertSettled(store(1));
+    }
+
+    @Test
+    void apply_secretOfAnUnfinishedCreationCameBack_deletesNoData() {
+        begin(3);
+        annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Creating");
+
+        apply(store(3));
+
+        assertThat(stored(ACME)).containsExactly("one");
+    }
+
+    @Test
+    void apply_caOfTheMembersLost_changesNothing() {
+        begin(1);
+        world.destroy("Secret shared--etcd-ca");
+        SortedMap<String, ClusterObject> before = world.objects();
+
+        assertThatThrownBy(() -> apply(store(1))).hasMessageContaining("Secret shared--etcd-ca with the CA");
+
+        assertThat(world.objects()).isEqualTo(before);
+    }
+
+    @Test
+    @Tag("remedy")
+    void restore_allVolumesLost_bringsBackTheTenantsOfTheSnapshot(@TempDir Path directory) {
+        begin(3);
+        DataStoreFile snapshot = snapshot(directory);
+        write(ACME, "later");
+        create(GLOBE);
+        long seen = revision();
+        IntStream.range(0, 3).forEach(this::loseVolume);
+
+        with(hcp -> hcp.sharedDataStores().restore("shared", snapshot));
+
+        assertSettled(store(3));
+        assertThat(stored(ACME)).containsExactly("one");
+        assertThat(revision()).isGreaterThan(seen);
+        with(hcp -> {
+            assertThat(hcp.plan(ACME).steps()).isEmpty();
+            assertThatThrownBy(() -> hcp.reconcile("globe").await(LIMIT)).hasMessageContaining("snapshot");
+        });
+        assertThat(etcd().users()).containsOnlyKeys("root", "t234bcdfghjkmnpq");
+    }
+
+    @Test
+    void restore_unusableSnapshot_changesNothing(@TempDir Path directory) throws IOException {
+        begin(1);
+        apply(store(1).withName("other"));
+        DataStoreFile snapshot = snapshot(directory);
+        SortedMap<String, ClusterObject> before = world.objects();
+
+        assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().restore("other", snapshot)))
+                .hasMessageContaining("is one of \"shared\"");
+        Path file = directory.resolve("shared.age");
+        byte[] whole = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(whole, whole.length - 1));
+        assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().restore("shared", snapshot)))
+                .hasMessageContaining("is damaged or incomplete");
+
+        assertThat(world.objects()).isEqualTo(before);
+    }
+
+    @Test
+    void create_killedAfterAnyWrite_isFinishedByTheNextApply() {
+        killAfterWrites(() -> world = new UnderWorld(), hcp -> hcp.sharedDataStores().apply(store(3)), () -> {
+            apply(store(3));
+            assertSettled(store(3));
+            assertThat(etcd().users()).containsOnlyKeys("root");
+        });
+    }
+
+    @Test
+    void replacement_killedAfterAnyWrite_isFinishedByTheNextApply() {
+        Runnable lose = () -> {
+            begin(3);
+            loseVolume(1);
+        };
+        killAfterWrites(lose, hcp -> hcp.sharedDataStores().apply(store(3)), () -> {
+            apply(store(3));
+            assertSettled(store(3));
+            assertThat(stored(ACME)).containsExactly("one");
+        });
+    }
+
+    @Test
+    void restore_killedAfterAnyWrite_neverServesPartOfTheData(@TempDir Path directory) {
+        begin(1);
+        DataStoreFile snapshot = snapshot(directory);
+        killAfterWrites(() -> begin(1), hcp -> hcp.sharedDataStores().restore("shared", snapshot), () -> {
+            try {
+                apply(store(1));
+            } catch (HcpException e) {
+                assertThat(e.remedy()).isEqualTo("restore a snapshot of the datastore again");
+                with(hcp -> hcp.sharedDataStores().restore("shared", snapshot));
+            }
+            assertSettled(store(1));
+            assertThat(stored(ACME)).containsExactly("one");
+        });
+    }
+
+    private void killAfterWrites(Runnable before, Consumer<HostedControlPlanes> work, Runnable after) {
+        boolean killed = true;
+        for (int write = 1; killed; write += STRIDE) {
+            before.run();
+            FakeUnderCluster victim = world.open().crashAt(write, true);
+            try (HostedControlPlanes hcp = InMemoryPods.on(victim)) {
+                work.accept(hcp);
+            } catch (HcpException | Crashed e) {
+                assertThat(victim.isCrashed()).as("%s", e).isTrue();
+            }
+            killed = victim.isCrashed();
+            world.time().advance(UnderWorld.LEASE_LASTS);
+            assertThatCode(after::run).as("write %d", write).doesNotThrowAnyException();
+        }
+    }
+}
