@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - ''
@@ -82,7 +82,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io
@@ -210,6 +210,7 @@ rules:
   verbs:
   - list
   - watch
+  - patch
   - delete
 - apiGroups:
   - ''
@@ -366,7 +367,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - ''
@@ -383,7 +384,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io
@@ -425,7 +426,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io
@@ -451,7 +452,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io

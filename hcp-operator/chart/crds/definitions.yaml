@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -3943,7 +3943,7 @@ spec:
                             type: object
                         type: object
                       storage:
-                        description: Persistent volume of each member. Cannot be changed.
+                        description: Persistent volume of each member.
                         properties:
                           size:
                             anyOf:
@@ -3951,6 +3951,7 @@ spec:
                             - type: string
                             description: Size of the volume, at least twice quotaBackendBytes.
                               Defaults to three times quotaBackendBytes plus 2Gi.
+                              Can be increased if the StorageClass allows volume expansion.
                             exclusiveMaximum: true
                             maxLength: 30
                             maximum: 1000000000000000000
@@ -3961,10 +3962,6 @@ spec:
                             - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
                                 < 0
                               message: use a size below 8192Pi
-                            - rule: quantity(string(self)).compareTo(quantity(string(oldSelf)))
-                                == 0
-                              message: 'keep the current value: the field is immutable;
-                                to use another value, create a new tenant'
                           storageClassName:
                             description: Name of the StorageClass of the volume.
                             type: string
@@ -5511,11 +5508,6 @@ spec:
             - rule: '!oldSelf.?networkProfile.?clusterDomain.hasValue() || self.?networkProfile.?clusterDomain.hasValue()'
               message: 'leave networkProfile.clusterDomain unchanged: the field is
                 immutable; to use another value, create a new tenant'
-            - rule: '!oldSelf.?dataStore.?etcd.?storage.?size.hasValue() || self.?dataStore.?etcd.?storage.?size.hasValue()
-                || (self.?dataStore.?name.hasValue() && self.?dataStore.?moveFrom.orValue('''')
-                != ''DedicatedEtcd'')'
-              message: 'leave dataStore.etcd.storage.size unchanged: the field is
-                immutable; to use another value, create a new tenant'
             - rule: '!oldSelf.?dataStore.?etcd.?storage.?storageClassName.hasValue()
                 || self.?dataStore.?etcd.?storage.?storageClassName.hasValue() ||
                 (self.?dataStore.?name.hasValue() && self.?dataStore.?moveFrom.orValue('''')
@@ -5690,6 +5682,13 @@ spec:
           message: dataStore.name is immutable unless dataStore.moveFrom names the
             datastore that has the tenant's data, or DedicatedEtcd; remove moveFrom
             only after the move
+        - rule: '!oldSelf.?spec.?dataStore.?etcd.?storage.?size.hasValue() || (self.?spec.?dataStore.?etcd.?storage.?size.hasValue()
+            ? quantity(string(self.spec.dataStore.etcd.storage.size)).compareTo(quantity(string(oldSelf.spec.dataStore.etcd.storage.size)))
+            >= 0 : (self.spec.?dataStore.?name.hasValue() && self.spec.?dataStore.?moveFrom.orValue('''')
+            != ''DedicatedEtcd'')) || (oldSelf.?status.?conditions.hasValue() && oldSelf.status.conditions.exists(c,
+            c.type == ''Reconciled'' && c.status == ''False''))'
+          message: 'keep or raise dataStore.etcd.storage.size: volumes can grow, but
+            not shrink'
 ---
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
@@ -5698,7 +5697,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6199,7 +6198,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6321,7 +6320,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6574,7 +6573,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6684,7 +6683,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -6816,7 +6815,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 spec:
   group: hcp.io
   scope: Namespaced

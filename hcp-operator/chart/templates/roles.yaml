@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - ''
@@ -55,7 +55,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io
@@ -183,6 +183,7 @@ rules:
   verbs:
   - list
   - watch
+  - patch
   - delete
 - apiGroups:
   - ''
@@ -360,7 +361,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - ''
@@ -376,7 +377,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io
@@ -417,7 +418,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io
@@ -442,7 +443,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '15'
+    hcp.io/crd-revision: '16'
 rules:
 - apiGroups:
   - hcp.io

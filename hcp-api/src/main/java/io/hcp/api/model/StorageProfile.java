@@ -6,8 +6,7 @@ import java.util.Optional;
 import org.immutables.value.Value;
 
 /**
- * The persistent volume of each member of a tenant's own etcd. These settings cannot be changed after creation.
- * Immutable and thread-safe.
+ * The persistent volume of each member of a tenant's own etcd. Immutable and thread-safe.
  */
 @Value.Immutable
 @ModelStyle
@@ -22,10 +21,13 @@ public abstract class StorageProfile implements WithStorageProfile {
      * The size of each etcd volume. It must be at least twice {@link EtcdProfile#quotaBackendBytes()}, because
      * defragmentation writes a copy of the database. Default at creation: {@code 3 * quotaBackendBytes + 2Gi}, which is
      * 8Gi for the default quota.
+     *
+     * <p>The size of an existing tenant can be increased if the StorageClass has {@code allowVolumeExpansion}; otherwise
+     * the plan is blocked. It cannot be decreased.
      */
     public abstract Optional<Quantity> size();
 
-    /** The StorageClass. Default: the under cluster's default class. */
+    /** The StorageClass, which cannot be changed after creation. Default: the under cluster's default class. */
     public abstract Optional<String> storageClassName();
 
     /** Builds a {@link StorageProfile}. Not thread-safe. */

@@ -48,7 +48,7 @@ class FeaturePackagesTest {
                     "ChosenNames EgressChoice EndpointPlanner EndpointSteps PublishedEndpoint ServiceState"),
             Map.entry(
                     "etcd",
-                    "EmptyEtcd EtcdConnections EtcdPlanner EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness ObservedMembers StrandedMembers UnreadyMembers VolumeBlockers"),
+                    "EmptyEtcd EtcdConnections EtcdPlanner EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness ObservedMembers StrandedMembers UnreadyMembers VolumeBlockers VolumeSteps"),
             Map.entry("failover", "NodeFailover ReplicaSpread TenantPlacement"),
             Map.entry("manifests", "ManifestSteps"),
             Map.entry("operation", "ChangeRequests Requests"),

@@ -43,7 +43,11 @@ public final class Rights {
         String[] words = request.split(" ", -1);
         String resource = (words[1].toLowerCase(Locale.ROOT) + "s").replaceAll("ys$", "ies");
         return switch (words[0]) {
-            case "apply" -> List.of("create " + resource, "patch " + resource);
+            // The library applies only to PersistentVolumeClaims that exist.
+            case "apply" ->
+                resource.equals("persistentvolumeclaims")
+                        ? List.of("patch " + resource)
+                        : List.of("create " + resource, "patch " + resource);
             case "follow" -> List.of("list " + resource, "watch " + resource);
             case "dryRun" -> List.of("patch " + resource);
             case "replace" -> List.of("update " + resource);

@@ -71,6 +71,10 @@ class OperatorClientTest extends OnFakeCluster {
         TenantControlPlane before = acme.spec();
         assertFails(ErrorKind.INVALID_SPEC, "tenantId", () -> acme.update(spec -> spec.withTenantId("another123")));
         assertFails(ErrorKind.INVALID_SPEC, "version", () -> acme.update(spec -> spec.withKubernetesVersion("1.34.1")));
+        assertFails(
+                ErrorKind.INVALID_SPEC,
+                "not shrink",
+                () -> acme.update(spec -> spec.withDataStore(d -> d.etcd(e -> e.storage(s -> s.size("6Gi"))))));
         assertFails(ErrorKind.INVALID_SPEC, "metadata.name", () -> acme.update(spec -> spec.withName("globex")));
         assertThat(acme.spec()).isEqualTo(before);
     }

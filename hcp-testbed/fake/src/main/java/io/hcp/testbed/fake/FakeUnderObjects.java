@@ -135,6 +135,18 @@ final class FakeUnderObjects implements ClusterObjects {
     }
 
     @Override
+    public void requireAccepted(ClusterObject fields) {
+        ClusterObject unused = ask(
+                "dryRun",
+                fields.kind(),
+                () -> cluster.read(() -> {
+                    synchronized (world) {
+                        return world.api().dryRun(fields);
+                    }
+                }));
+    }
+
+    @Override
     public ClusterObject replace(Lease lease, ClusterObject object) {
         return ask(
                 "replace",

@@ -22,6 +22,7 @@ final class UnderApiServer {
     private final VirtualTime time;
     private final InsideTenants inside;
     private final UnaryOperator<ClusterObject> defaults;
+    private final UnderVolumes volumes;
     private List<String> unknown = List.of();
     private UnaryOperator<ClusterObject> admission = object -> object;
 
@@ -33,7 +34,12 @@ final class UnderApiServer {
      * @param defaults validates objects, and adds the fields that the cluster assigns on creation
      */
     UnderApiServer(
-            UnderEntries entries, VirtualTime time, InsideTenants inside, UnaryOperator<ClusterObject> defaults) {
+            UnderEntries entries,
+            VirtualTime time,
+            InsideTenants inside,
+            UnaryOperator<ClusterObject> defaults,
+            UnderVolumes volumes) {
+        this.volumes = volumes;
         this.entries = entries;
         this.time = time;
         this.inside = inside;
@@ -129,6 +135,7 @@ final class UnderApiServer {
         requireNoNewFinalizers(before.live(), all);
         ClusterObject next = admission.apply(ours ? UnderFields.managed(all, own) : all);
         UnderStatefulSets.requireMutable(before.live(), next);
+        volumes.requireAllowed(before.live(), next);
         ClusterObject unused = defaults.apply(next); // This call only validates the object.
         return new UnderEntries.Entry(
                 generation(before.live(), next), ours ? own : before.ours(), ours ? before.others() : own);
@@ -158,6 +165,7 @@ final class UnderApiServer {
                 ? live.with(nullIfEmpty(object.object("status")), "status")
                 : admission.apply(object.with(nullIfEmpty(live.object("status")), "status"));
         UnderStatefulSets.requireMutable(live, next);
+        volumes.requireAllowed(live, next);
         next = generation(live, next);
         if (next.equals(live)) {
             return live;

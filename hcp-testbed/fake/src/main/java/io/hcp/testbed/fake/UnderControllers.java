@@ -69,10 +69,13 @@ final class UnderControllers {
         workloads(Kind.STATEFUL_SET).forEach(pods::adopt);
         workloads(Kind.DEPLOYMENT).forEach(this::deployment);
         workloads(Kind.STATEFUL_SET).forEach(statefulSets::settle);
+        world.volumes().settle();
         budgets.settle();
         settledAt = world.entries().changes() == before ? before : -1;
-        settledUntil =
-                Collections.min(List.of(pods.untilChange(), world.machines().untilChange()));
+        settledUntil = Collections.min(List.of(
+                pods.untilChange(),
+                world.machines().untilChange(),
+                world.volumes().untilChange()));
     }
 
     /**

@@ -47,6 +47,7 @@ public final class UnderWorld {
     private final Map<String, FakeUnderCluster> instances = new ConcurrentHashMap<>();
     private final Map<Preemption, FakeUnderCluster> preempted = new ConcurrentHashMap<>();
     private final UnderMachines machines = new UnderMachines(this);
+    private final UnderVolumes volumes = new UnderVolumes(this);
     private final UnderControllers controllers = new UnderControllers(this);
     private Predicate<ClusterObject> broken = pod -> false;
     private Predicate<String> absent = pod -> false;
@@ -70,7 +71,7 @@ public final class UnderWorld {
         this.time = time;
         this.etcd = etcd.orElseGet(() -> FakeEtcd.guarded(time));
         this.ownEtcds = new OwnEtcds(time, name -> entries.live(key(Kind.SECRET, name)));
-        this.api = new UnderApiServer(entries, time, inside, controllers::defaults);
+        this.api = new UnderApiServer(entries, time, inside, controllers::defaults, volumes);
         entries.keepTerminating(machines::keepsTerminating, time);
         entries.place(ClusterObject.named(Kind.NAMESPACE, "", namespace).with(uid, "metadata", "uid"));
     }
@@ -289,6 +290,11 @@ public final class UnderWorld {
     /** Returns the node simulation, in which nodes can be lost. */
     public UnderMachines machines() {
         return machines;
+    }
+
+    /** Returns the volume simulation, which can refuse or delay an expansion. */
+    public UnderVolumes volumes() {
+        return volumes;
     }
 
     /** Returns the Service simulation, which assigns addresses and node ports. */

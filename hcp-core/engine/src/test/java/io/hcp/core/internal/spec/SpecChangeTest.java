@@ -61,14 +61,18 @@ class SpecChangeTest {
     void checkChange_volumes_areNamed() {
         TenantControlPlane stored = ClusterDefaults.resolve(PLAIN, Optional.empty());
         TenantControlPlane desired = PLAIN.withDataStore(
-                d -> d.etcd(e -> e.storage(s -> s.size("40Gi").storageClassName("fast"))));
+                d -> d.etcd(e -> e.storage(s -> s.size("6Gi").storageClassName("fast"))));
 
         assertThatNoException().isThrownBy(() -> SpecValidator.checkChange(stored, PLAIN));
         assertThatExceptionOfType(InvalidSpecException.class)
                 .isThrownBy(() -> SpecValidator.checkChange(stored, desired))
                 .satisfies(invalid -> assertThat(invalid.problems())
                         .containsExactly(
-                                immutable("spec.dataStore.etcd.storage.size", "40Gi", "8Gi"),
+                                new Problem(
+                                        "StorageShrinks",
+                                        "spec.dataStore.etcd.storage.size",
+                                        "6Gi",
+                                        "use 8Gi or more: volumes can grow, but not shrink"),
                                 immutable("spec.dataStore.etcd.storage.storageClassName", "fast", "(unset)")));
     }
 

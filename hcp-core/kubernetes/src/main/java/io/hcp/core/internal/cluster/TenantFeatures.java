@@ -48,6 +48,8 @@ import io.hcp.core.internal.cluster.etcd.MemberReadiness;
 import io.hcp.core.internal.cluster.etcd.MemberWait;
 import io.hcp.core.internal.cluster.etcd.QuorumRecovery;
 import io.hcp.core.internal.cluster.etcd.StrandedMembers;
+import io.hcp.core.internal.cluster.etcd.VolumeGrowth;
+import io.hcp.core.internal.cluster.etcd.VolumeSteps;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
 import io.hcp.core.internal.cluster.move.CopySteps;
@@ -90,6 +92,7 @@ import io.hcp.core.internal.cluster.upgrade.UpgradeOperations;
 import io.hcp.core.internal.cluster.upgrade.UpgradePlanner;
 import io.hcp.core.internal.cluster.upgrade.UpgradePreflight;
 import io.hcp.core.internal.cluster.upgrade.UpgradeSteps;
+import io.hcp.core.internal.spec.rules.ChangeRules;
 import java.util.List;
 
 /**
@@ -188,6 +191,8 @@ final class TenantFeatures implements ManagedTenant {
                 new TenantObserver(
                         b.workloads, b.certificates, b.renderer, b.drift, b.stores, b.journal, etcd.stranded(), spread),
                 data,
+                new VolumeSteps(
+                        new VolumeGrowth(b.workloads, b.time, ChangeRules.VOLUME_SIZE), b.cache, b.journal, etcd),
                 planner);
         var resolver = new SpecResolver(new EgressChoice(b.cluster), new NamespaceIds(b.cluster), b.namespace.random());
         var rollouts = new RolloutSteps(

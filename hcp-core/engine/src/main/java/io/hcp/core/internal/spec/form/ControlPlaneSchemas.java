@@ -282,7 +282,7 @@ final class ControlPlaneSchemas {
                                     (b, resources) -> b.resources(resources)),
                             Field.group(
                                     "storage",
-                                    "Persistent volume of each member. Cannot be changed.",
+                                    "Persistent volume of each member.",
                                     PodSchemas.STORAGE,
                                     EtcdProfile::storage,
                                     (b, storage) -> b.storage(storage)),

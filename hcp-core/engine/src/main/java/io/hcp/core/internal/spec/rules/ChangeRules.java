@@ -4,6 +4,7 @@ import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.NetworkProfile;
+import io.hcp.api.model.Quantity;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.ImmutableField;
 import io.hcp.core.internal.spec.codec.Problems;
@@ -18,6 +19,9 @@ public final class ChangeRules {
     /** The path of the etcd member count, which can grow but not shrink. */
     public static final String MEMBERS = "spec.dataStore.etcd.members";
 
+    /** The path of the size of etcd's volumes, which can grow but not shrink. */
+    public static final String VOLUME_SIZE = "spec.dataStore.etcd.storage.size";
+
     private ChangeRules() {}
 
     /**
@@ -26,6 +30,7 @@ public final class ChangeRules {
     public static void check(TenantControlPlane stored, TenantControlPlane desired, Problems problems) {
         version(stored.kubernetesVersion(), desired, problems);
         members(stored.dataStore().etcd(), desired.dataStore().etcd(), problems);
+        volumeSize(stored.dataStore().etcd(), desired.dataStore().etcd(), problems);
         name(stored.networkProfile(), desired.networkProfile(), problems);
         for (ImmutableField<TenantControlPlane> field : TenantSchema.TENANT.immutableFields()) {
             Optional<?> before = field.value().apply(stored);
@@ -89,6 +94,18 @@ public final class ChangeRules {
         if (after < before) {
             problems.add("MembersFewer", MEMBERS, after, "use " + before + ": members can be added, but not removed");
         }
+    }
+
+    private static void volumeSize(EtcdProfile stored, EtcdProfile desired, Problems problems) {
+        Optional<Quantity> before = stored.storage().size();
+        desired.storage()
+                .size()
+                .filter(after -> before.isPresent() && after.compareTo(before.get()) < 0)
+                .ifPresent(after -> problems.add(
+                        "StorageShrinks",
+                        VOLUME_SIZE,
+                        after,
+                        "use " + display(before) + " or more: volumes can grow, but not shrink"));
     }
 
     private static String display(Optional<?> value) {

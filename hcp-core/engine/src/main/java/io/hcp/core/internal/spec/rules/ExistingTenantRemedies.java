@@ -6,24 +6,25 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.value.EtcdQuota;
 import java.util.Optional;
 
-/** Replaces remedies that an existing tenant cannot follow, because they would change an immutable field. */
+/** Replaces remedies that an existing tenant may be unable to follow, because a field is immutable or restricted. */
 public final class ExistingTenantRemedies {
     private ExistingTenantRemedies() {}
 
     /** Returns a problem of {@code desired} with a remedy that works for the tenant that has spec {@code stored}. */
     public static Problem adapt(Problem problem, TenantControlPlane stored, TenantControlPlane desired) {
         Optional<Quantity> size = stored.dataStore().etcd().storage().size();
+        Quantity quota = EtcdQuota.of(desired.dataStore().etcd());
         if (problem.code().equals("StorageTooSmall")
                 && size.isPresent()
-                && size.get().bytes() / 2
-                        < EtcdQuota.of(desired.dataStore().etcd()).bytes()) {
+                && size.get().bytes() / 2 < quota.bytes()) {
             return Problem.of(
                     problem.code(),
                     "spec.dataStore.etcd.quotaBackendBytes",
-                    EtcdQuota.of(desired.dataStore().etcd()),
-                    ("use at most %s, half of the tenant's storage.size of %s, which cannot be changed; for a larger"
-                                    + " quota, take a snapshot, delete the tenant, and restore the snapshot into a larger datastore")
-                            .formatted(half(size.get()), size.get()));
+                    quota,
+                    ("raise storage.size to at least %s, or use at most %s, half of the tenant's storage.size of %s; if"
+                                    + " the StorageClass cannot expand volumes, take a snapshot, delete the tenant, and"
+                                    + " restore the snapshot into a larger datastore, or move the tenant to another one")
+                            .formatted(twice(quota), half(size.get()), size.get()));
         }
         boolean isNodeMask =
                 (problem.code().equals("CidrTooSmall") || problem.code().equals("CidrTooLarge"))
@@ -42,7 +43,15 @@ public final class ExistingTenantRemedies {
     }
 
     private static String half(Quantity size) {
-        long mebibytes = size.bytes() >> 21;
+        return text(size.bytes() >> 21);
+    }
+
+    /** Rounds up to whole mebibytes. */
+    private static String twice(Quantity size) {
+        return text(((size.bytes() - 1) >> 19) + 1);
+    }
+
+    private static String text(long mebibytes) {
         return mebibytes % 1024 == 0 ? mebibytes / 1024 + "Gi" : mebibytes + "Mi";
     }
 }

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.client;
 
+import io.hcp.api.Condition;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -9,6 +10,8 @@ import io.hcp.core.internal.cluster.record.RunningVersion;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UserMetadata;
 import io.hcp.core.internal.cluster.state.AcceptedSpecs;
+import io.hcp.core.internal.cluster.state.ExistingVolumes;
+import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.spec.AcceptedSpec;
 import io.hcp.core.internal.spec.ClusterDefaults;
 import io.hcp.core.internal.spec.SpecValidator;
@@ -73,6 +76,11 @@ final class SubmittedSpecs {
                         .orElse(spec))
                 .map(spec -> desired.kubernetesVersion().equals(stored.kubernetesVersion())
                         ? spec.withKubernetesVersion(desired.kubernetesVersion())
+                        : spec)
+                // While a change is pending, only the operator knows whether the volumes have reached the accepted
+                // size.
+                .map(spec -> new StatusView(object).isFalse(Condition.RECONCILED)
+                        ? ExistingVolumes.withSize(spec, Optional.empty())
                         : spec)
                 .ifPresent(spec -> SpecValidator.checkChange(spec, Stores.at(resolved, location)));
     }

@@ -115,7 +115,11 @@ final class Roles {
             rule("", List.of("services"), with(APPLIED, "delete", "deletecollection")),
             rule("", List.of("serviceaccounts"), with(APPLIED, "deletecollection")),
             // The verb create is not needed, because the StatefulSet controller creates the PersistentVolumeClaims.
-            rule("", List.of("persistentvolumeclaims"), List.of("list", "watch", "delete", "deletecollection")),
+            // The verb patch expands them.
+            rule(
+                    "",
+                    List.of("persistentvolumeclaims"),
+                    List.of("list", "watch", "patch", "delete", "deletecollection")),
             // etcd members are replaced one at a time: serving members are evicted, and the others are deleted.
             rule("", List.of("pods"), List.of("get", "list", "watch", "delete")),
             rule("", List.of("pods/eviction"), List.of("create")),

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.crd;
 
 import static io.hcp.api.model.DataStoreProfile.DEDICATED_ETCD;
 
+import io.hcp.api.Condition;
 import io.hcp.core.internal.spec.codec.ImmutableField;
 import io.hcp.core.internal.spec.codec.Schema;
 import io.hcp.core.internal.spec.form.TenantSchema;
@@ -16,7 +17,7 @@ final class TransitionRules {
 
     /** Returns a copy of the schema with rules that reject forbidden changes. */
     static Schema add(Schema tenant) {
-        Schema limited = move(downgrade(tenant)).at("spec", TransitionRules::minor);
+        Schema limited = volumeSize(move(downgrade(tenant))).at("spec", TransitionRules::minor);
         for (ImmutableField<?> field : TenantSchema.TENANT.immutableFields()) {
             if (!field.path().equals(MoveRules.NAME)) {
                 limited = keep(limited, field.path(), field.equality(), field.evenIfUnset(), REMEDY);
@@ -31,12 +32,28 @@ final class TransitionRules {
         String value = ".?" + field.replace(".", ".?") + ".hasValue()";
         String presence = (evenIfUnset ? "oldSelf%1$s == self%1$s" : "!oldSelf%1$s || self%1$s").formatted(value);
         // A tenant that has moved to a shared datastore drops the settings of its etcd.
-        String unless = field.startsWith("dataStore.etcd.")
-                ? " || (self.?dataStore.?name.hasValue() && self.?dataStore.?moveFrom.orValue('') != '" + DEDICATED_ETCD
-                        + "')"
-                : "";
+        String unless = field.startsWith("dataStore.etcd.") ? " || " + hasLeftEtcd("self") : "";
         return tenant.at(path, schema -> schema.rule(rule, "keep the current value" + remedy))
                 .at("spec", spec -> spec.rule(presence + unless, "leave " + field + " unchanged" + remedy));
+    }
+
+    private static String hasLeftEtcd(String spec) {
+        return "(%1$s.?dataStore.?name.hasValue() && %1$s.?dataStore.?moveFrom.orValue('') != '%2$s')"
+                .formatted(spec, DEDICATED_ETCD);
+    }
+
+    /**
+     * Adds the rule that the volume size is neither lowered nor removed. It does not apply while the spec is not
+     * reconciled, so that a size which the volumes cannot reach can be set back. The library then decides.
+     */
+    private static Schema volumeSize(Schema tenant) {
+        String isSet = ".?" + ChangeRules.VOLUME_SIZE.replace(".", ".?") + ".hasValue()";
+        return tenant.rule(
+                ("!oldSelf%1$s || (self%1$s ? quantity(string(self.%2$s)).compareTo(quantity(string(oldSelf.%2$s))) >= 0 : %3$s)"
+                                + " || (oldSelf.?status.?conditions.hasValue()"
+                                + " && oldSelf.status.conditions.exists(c, c.type == '%4$s' && c.status == 'False'))")
+                        .formatted(isSet, ChangeRules.VOLUME_SIZE, hasLeftEtcd("self.spec"), Condition.RECONCILED),
+                "keep or raise dataStore.etcd.storage.size: volumes can grow, but not shrink");
     }
 
     /**

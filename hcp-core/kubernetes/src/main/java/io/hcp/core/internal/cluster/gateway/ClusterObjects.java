@@ -96,6 +96,9 @@ public interface ClusterObjects {
      */
     Optional<ClusterObject> dryRun(ClusterObject fields);
 
+    /** Sends a dry run like {@link #dryRun}, and throws what {@link #apply} would throw. Changes nothing. */
+    void requireAccepted(ClusterObject fields);
+
     /**
      * Updates an object, except for its status.
      *

@@ -40,6 +40,9 @@ public final class Drift {
 
     private static final String HOLD = "spec.minReadySeconds";
 
+    /** No apply can change this field, so a separate step compares it. */
+    private static final String VOLUME_SIZE = "spec.volumeClaimTemplates[0].spec.resources.requests.storage";
+
     private static final int SHOWN_PATHS = 3;
 
     private final List<String> paths = new ArrayList<>();
@@ -181,7 +184,7 @@ public final class Drift {
     }
 
     private static boolean isSame(String path, Object desired, Object live) {
-        if (desired.equals(live)) {
+        if (desired.equals(live) || path.equals(VOLUME_SIZE)) {
             return true;
         }
         if (desired instanceof Number one && live instanceof Number other) {

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.provisioning;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanKind;
 import io.hcp.core.internal.cluster.consistency.DataCheck;
+import io.hcp.core.internal.cluster.etcd.VolumeSteps;
 import io.hcp.core.internal.cluster.pki.CaPresence;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.record.RunningVersion;
@@ -24,6 +25,7 @@ public record Provisioner(
         TenantInspector inspector,
         TenantObserver observer,
         DataCheck data,
+        VolumeSteps volumes,
         ProvisioningPlanner planner) {
     /** Creates the plan for a spec whose defaults are resolved. The spec may differ from the stored spec. */
     public ClusterPlan plan(
@@ -66,7 +68,8 @@ public record Provisioner(
                 observer.render(stored, running, isChange && requested.upgrade().isEmpty());
         ClusterPlanBuilder plan = new ClusterPlanBuilder(resolved, desired, observer.withAdmission(observed, desired));
         plan.setStoredDataStore(stored.requestedDataStore());
-        StepPlan<ClusterStep> steps = planner.plan(kind, plan, requested);
+        StepPlan<ClusterStep> steps =
+                planner.plan(kind, plan, requested.withVolumes(volumes.observe(spec, stored, observed.repairs())));
         if (steps.plan().obstacles().isEmpty()) {
             DataRecords.requireNoOrphanedRecord(stored.secrets(), spec, record -> true);
         }

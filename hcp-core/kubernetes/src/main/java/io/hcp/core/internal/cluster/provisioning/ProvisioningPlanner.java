@@ -45,7 +45,11 @@ public record ProvisioningPlanner(
                 readiness.spread().plan(plan);
             }
         }
+        if (!requested.growsVolumesFirst()) {
+            requested.volumes().addTo(plan);
+        }
         List<Obstacle> blockers = new ArrayList<>(new ProvisioningBlockers(plan).toApply());
+        requested.volumes().blocker().ifPresent(blockers::add);
         if (requested.position() == RequestedChanges.Position.ALONE) {
             new ProvisioningBlockers(plan).changeWithExpiredCa().ifPresent(blockers::add);
         }
@@ -58,6 +62,9 @@ public record ProvisioningPlanner(
 
     private static void planExpiredCa(ClusterPlanBuilder plan, RequestedChanges requested) {
         requested.upgrade().ifPresent(change -> plan.continueAt(change.running()));
+        if (requested.growsVolumesFirst()) {
+            requested.volumes().addTo(plan);
+        }
         requested.rotation().accept(plan);
         requested
                 .upgrade()
@@ -72,7 +79,11 @@ public record ProvisioningPlanner(
             change.first().accept(plan);
         });
         certificates.plan(plan);
+        if (requested.growsVolumesFirst()) {
+            requested.volumes().addTo(plan);
+        }
         planWorkloads(plan, upgrade.filter(change -> change.position().replacesRoll()));
+        requested.volumes().addAfterStart(plan);
         planContent(plan);
         at(VersionChange.Position.WHEN_READY, upgrade)
                 .ifPresent(change -> change.rollouts().accept(plan));

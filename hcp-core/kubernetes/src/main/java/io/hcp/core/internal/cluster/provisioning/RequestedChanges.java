@@ -1,19 +1,24 @@
 package io.hcp.core.internal.cluster.provisioning;
 
 import io.hcp.api.plan.Obstacle;
+import io.hcp.core.internal.cluster.etcd.VolumeSteps;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The key rotation, the change of the Kubernetes version and the move of the data that are pending for a tenant. Each adds its own
- * steps to the plan.
+ * The key rotation, the change of the Kubernetes version, the move of the data and the growth of the volumes that are
+ * pending for a tenant. Each adds its own steps to the plan.
  *
  * @param position where the steps of the rotation go
  */
 public record RequestedChanges(
-        Consumer<ClusterPlanBuilder> rotation, Position position, Optional<VersionChange> upgrade, DataMove move) {
+        Consumer<ClusterPlanBuilder> rotation,
+        Position position,
+        Optional<VersionChange> upgrade,
+        DataMove move,
+        VolumeSteps.Pending volumes) {
     public static final RequestedChanges NONE = new RequestedChanges(plan -> {}, Position.LAST, Optional.empty());
 
     /** The position of a rotation's steps in the plan. */
@@ -34,14 +39,23 @@ public record RequestedChanges(
     }
 
     public RequestedChanges(Consumer<ClusterPlanBuilder> rotation, Position position, Optional<VersionChange> upgrade) {
-        this(rotation, position, upgrade, DataMove.NONE);
+        this(rotation, position, upgrade, DataMove.NONE, VolumeSteps.Pending.NONE);
     }
 
     public RequestedChanges withMove(DataMove change) {
-        return new RequestedChanges(rotation, position, upgrade, change);
+        return new RequestedChanges(rotation, position, upgrade, change, volumes);
     }
 
     public RequestedChanges withUpgrade(Optional<VersionChange> change) {
-        return new RequestedChanges(rotation, position, change, move);
+        return new RequestedChanges(rotation, position, change, move, volumes);
+    }
+
+    RequestedChanges withVolumes(VolumeSteps.Pending change) {
+        return new RequestedChanges(rotation, position, upgrade, move, change);
+    }
+
+    /** Volumes grow before etcd is touched, but must not delay an urgent rotation unless the quota needs them. */
+    boolean growsVolumesFirst() {
+        return position == Position.LAST || !volumes.quotaFits();
     }
 }

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.AcceptedSpecs;
+import io.hcp.core.internal.cluster.state.ExistingVolumes;
 import io.hcp.core.internal.cluster.state.LastSpec;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.engine.Ids;
@@ -97,7 +98,8 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
         new SubmittedSpec(
                         input.written(),
                         resolved,
-                        () -> served.map(before -> stored.lastAccepted().orElse(before.spec())))
+                        () -> served.map(before -> stored.lastAccepted().orElse(before.spec()))
+                                .map(new ExistingVolumes(stored)::reached))
                 .check(
                         ClusterRules.ALL,
                         () -> known.isPresent()
@@ -106,6 +108,9 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
         Stream.concat(known.stream(), snapshot.stream())
                 .forEach(record -> EncryptionRules.requirePlugin(resolved, record.encryption()));
         served.ifPresent(before -> checkChange(before, resolved, stored, restoration));
+        if (known.isPresent()) {
+            new ExistingVolumes(stored).requireKept(resolved);
+        }
         return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
     }
 
@@ -117,9 +122,10 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                 location,
                 stored.resource().stream().allMatch(tenant -> DataLocation.isTracked(tenant.object())));
         TenantControlPlane resolved = Stores.at(desired, location);
+        ExistingVolumes volumes = new ExistingVolumes(stored);
         // A restore replaces the data, so the version that wrote the current data does not matter.
-        UnaryOperator<TenantControlPlane> from =
-                spec -> restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec;
+        UnaryOperator<TenantControlPlane> from = spec -> volumes.reached(
+                restoration.isPresent() ? spec.withKubernetesVersion(resolved.kubernetesVersion()) : spec);
         Optional<UpgradeState> upgrade = stored.resource().flatMap(tenant -> UpgradeState.inProgress(tenant.object()));
         if (upgrade.filter(UpgradeState::isRollingBack).isEmpty()) {
             SpecValidator.checkChange(from.apply(withDefaults(before.servedSpec())), resolved);
@@ -128,7 +134,7 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                 from.apply(withDefaults(before.spec()).withKubernetesVersion(open.reached())), resolved));
         stored.resource()
                 .flatMap(TenantResource::chosenSpec)
-                .ifPresent(chosen -> checkChosen(chosen, desired, location));
+                .ifPresent(chosen -> checkChosen(volumes.reached(chosen), desired, location));
         if (restoration.isEmpty() && resolved.addons().coreDns()) {
             SpecValidator.checkAddonChange(stored.lastAccepted().orElse(before.spec()), resolved);
         }
@@ -168,8 +174,9 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
                 .map(ServiceState::new);
         TenantControlPlane named = known.map(record -> new ChosenNames(record, service).settle(submitted))
                 .orElse(submitted);
-        TenantControlPlane completed =
-                ClusterDefaults.resolve(withLastAddress(named, stored, known), known.map(TenantRecord::spec));
+        TenantControlPlane completed = ClusterDefaults.resolve(
+                withLastAddress(named, stored, known),
+                known.map(TenantRecord::spec).map(new ExistingVolumes(stored)::completed));
         TenantControlPlane placed =
                 egress.choose(known.isEmpty() ? userIds.choose(completed) : completed, known.isEmpty());
         return placed.withKubernetes(SpecDefaults.kubernetes(

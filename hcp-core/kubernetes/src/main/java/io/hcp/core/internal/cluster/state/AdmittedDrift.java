@@ -5,6 +5,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.plan.AdmittedFields;
 import io.hcp.core.internal.cluster.plan.Drift;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -47,7 +48,8 @@ public final class AdmittedDrift {
         if (last != null && last.state().equals(state)) {
             return last.paths();
         }
-        Optional<ClusterObject> stored = dryRun(desired.with(live.uid().orElse(null), "metadata", "uid"));
+        Optional<ClusterObject> stored = dryRun(
+                StatefulSetView.keepingVolumeSize(desired, live).with(live.uid().orElse(null), "metadata", "uid"));
         if (stored.isEmpty()) {
             return differing;
         }

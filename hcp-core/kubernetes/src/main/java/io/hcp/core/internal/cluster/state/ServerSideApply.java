@@ -7,6 +7,7 @@ import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.plan.Drift;
 import io.hcp.core.internal.cluster.view.DeploymentView;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.gateway.Lease;
 import java.util.Optional;
 
@@ -53,7 +54,9 @@ public record ServerSideApply(ObjectCache cache, ClusterObjects objects, Admitte
                 live.filter(found -> Boolean.TRUE.equals(found.tree().get("immutable"))
                         && !found.object("data").equals(fields.object("data")));
         immutable.ifPresent(found -> cache.delete(lease, found)); // Its data can only be replaced by creating it again.
-        ClusterObject stored = objects.apply(lease, withPrecondition(fields, live.filter(any -> immutable.isEmpty())));
+        ClusterObject allowed = live.map(found -> StatefulSetView.keepingVolumeSize(fields, found))
+                .orElse(fields);
+        ClusterObject stored = objects.apply(lease, withPrecondition(allowed, live.filter(any -> immutable.isEmpty())));
         drift.applied(fields, stored);
         return stored;
     }

@@ -1,6 +1,8 @@
 package io.hcp.core.internal.cluster.view;
 
+import io.hcp.api.model.Quantity;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,5 +49,36 @@ public record StatefulSetView(@Override ClusterObject object) implements Workloa
     /** Returns the name of the first member that is missing, unready or being deleted. */
     public Optional<String> firstUnready(List<PodView> pods) {
         return firstMissing(pods.stream().filter(PodView::isReady).toList());
+    }
+
+    /** Returns the template of the members' PersistentVolumeClaims. */
+    public Optional<ClaimView> claimTemplate() {
+        return object.objects("spec", "volumeClaimTemplates").stream()
+                .findFirst()
+                .map(tree -> new ClaimView(new ClusterObject(Kind.VOLUME_CLAIM, tree)));
+    }
+
+    /** Returns the size that a new member's volume gets. */
+    public Optional<Quantity> volumeSize() {
+        return claimTemplate().flatMap(ClaimView::request);
+    }
+
+    public ClusterObject withVolumeSize(Quantity size) {
+        return claimTemplate()
+                .filter(template -> !template.request().equals(Optional.of(size)))
+                .map(template -> template.object().with(size.toString(), "spec", "resources", "requests", "storage"))
+                .map(template -> object.with(List.of(template.tree()), "spec", "volumeClaimTemplates"))
+                .orElse(object);
+    }
+
+    /**
+     * Returns the fields to apply to a live object. A StatefulSet keeps its volume size, because the API server would
+     * refuse the whole update otherwise. Only creating the StatefulSet again changes that size.
+     */
+    public static ClusterObject keepingVolumeSize(ClusterObject fields, ClusterObject live) {
+        return new StatefulSetView(live)
+                .volumeSize()
+                .map(new StatefulSetView(fields)::withVolumeSize)
+                .orElse(fields);
     }
 }

@@ -68,7 +68,10 @@ class InstalledObjectsTest {
                 return field;
             });
         }
-        assertThat(immutable).hasSize(11);
+        assertThat(immutable).hasSize(10);
+        assertThat(TenantCrd.schema().tree().get("x-kubernetes-validations"))
+                .asString()
+                .contains("keep or raise dataStore.etcd.storage.size");
         assertThat(DataStoreSchema.DATA_STORE.immutableFields())
                 .as("neither ChangeRules nor DataStoreCrd keep a field of a DataStore")
                 .isEmpty();

@@ -297,6 +297,11 @@ class ClusterJournalTest {
         }
 
         @Override
+        public void requireAccepted(ClusterObject fields) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public Optional<ClusterObject> dryRun(ClusterObject fields) {
             throw new UnsupportedOperationException();
         }

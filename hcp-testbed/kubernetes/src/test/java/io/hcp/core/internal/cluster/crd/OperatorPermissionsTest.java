@@ -76,6 +76,7 @@ class OperatorPermissionsTest extends RequestedPods {
     private void upgrade() {
         apply(acme.with("1.36.3", "spec", "kubernetes", "version")
                 .with(5_000, "spec", "dataStore", "etcd", "snapshotCount")
+                .with("9Gi", "spec", "dataStore", "etcd", "storage", "size")
                 .with(false, "spec", "addons", "konnectivity", "enabled"));
         apply(description("older"));
         apply(ClusterObject.named(Kind.OPERATION, "tenants", "waves")

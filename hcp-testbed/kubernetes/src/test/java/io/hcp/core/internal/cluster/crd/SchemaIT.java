@@ -231,6 +231,18 @@ class SchemaIT {
     }
 
     @Test
+    void volumeSize_grows_andNeverShrinks() {
+        UnaryOperator<TenantControlPlane> stored =
+                tenant -> tenant.withDataStore(d -> d.etcd(e -> e.storage(s -> s.size("8Gi"))));
+        String refusal = "volumes can grow, but not shrink";
+
+        changed(stored, tree -> etcd(tree, Map.of("storage", Map.of("size", "10Gi"))), "");
+        changed(stored, tree -> etcd(tree, Map.of("storage", Map.of("size", 8L << 30))), "");
+        changed(stored, tree -> etcd(tree, Map.of("storage", Map.of("size", "8G"))), refusal);
+        changed(stored, tree -> etcd(tree, Map.of()), refusal);
+    }
+
+    @Test
     void cas_addedLater_areRefused() {
         changed(
                 tenant -> tenant,

@@ -11,6 +11,7 @@ import io.hcp.core.SnapshotFile;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.testbed.cluster.SharingWorld;
+import io.hcp.testbed.fake.UnderVolumes;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,5 +199,18 @@ class PodsMoveTest extends MovingPods {
             hcp.deleteDataStore(SHARED);
         });
         assertSettledIn(POSTGRESQL);
+    }
+
+    @Test
+    void move_outOfGrownVolumesAndBack_createsThemWithTheSizeInTheSpec() {
+        createIn(DEDICATED_ETCD, PLAIN);
+        TenantControlPlane grown = PLAIN.withDataStore(d -> d.etcd(e -> e.storage(s -> s.size("20Gi"))));
+        apply(grown.withDataStore(grown.dataStore().movedTo(SHARED)));
+        world.volumes().expand(UnderVolumes.Expansion.FORBIDDEN);
+
+        apply(moving(SHARED, DEDICATED_ETCD).withDataStore(d -> d.etcd(e -> e.storage(s -> s.size("30Gi")))));
+
+        assertThat(object(CLAIM + 0).text("status", "capacity", "storage")).contains("30Gi");
+        assertThat(stored(DEDICATED_ETCD)).containsExactly("one", "two");
     }
 }

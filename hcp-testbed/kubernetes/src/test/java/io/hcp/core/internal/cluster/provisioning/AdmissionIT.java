@@ -1,10 +1,17 @@
 package io.hcp.core.internal.cluster.provisioning;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentBuilder;
+import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
@@ -26,6 +33,7 @@ class AdmissionIT {
             .name("acme")
             .kubernetesVersion(Programs.KUBERNETES_VERSION)
             .controlPlane(controlPlane -> controlPlane.replicas(1))
+            .dataStore(store -> store.etcd(etcd -> etcd.storage(storage -> storage.storageClassName("disks"))))
             .networkProfile(network -> network.exposure(ExposureType.CLUSTER_IP))
             .build();
 
@@ -34,6 +42,7 @@ class AdmissionIT {
     @BeforeAll
     void prepare() {
         MutatingPolicies.create(cluster.client(), cluster.kubectl(), StandInCluster.NAMESPACE);
+        allowExpansion(false);
     }
 
     @AfterAll
@@ -95,6 +104,86 @@ class AdmissionIT {
             assertThat(other.plan("acme").toString()).contains("containers[kube-apiserver].image");
             other.maintain();
             await().atMost(SOON).untilAsserted(() -> assertThat(image()).isEqualTo(image));
+        }
+    }
+
+    private void allowExpansion(boolean allowed) {
+        var unused = cluster.client()
+                .resource(new StorageClassBuilder()
+                        .withNewMetadata()
+                        .withName("disks")
+                        .endMetadata()
+                        .withProvisioner("example.com/none")
+                        .withAllowVolumeExpansion(allowed)
+                        .build())
+                .serverSideApply();
+    }
+
+    private Resource<PersistentVolumeClaim> claim() {
+        return cluster.client()
+                .persistentVolumeClaims()
+                .inNamespace(StandInCluster.NAMESPACE)
+                .withName("data-acme-etcd-0");
+    }
+
+    private String memberUid() {
+        return cluster.client()
+                .pods()
+                .inNamespace(StandInCluster.NAMESPACE)
+                .withName("acme-etcd-0")
+                .get()
+                .getMetadata()
+                .getUid();
+    }
+
+    private void patchSize(String size) {
+        var unused = cluster.client()
+                .genericKubernetesResources("hcp.io/v1alpha1", "TenantControlPlane")
+                .inNamespace(StandInCluster.NAMESPACE)
+                .withName("acme")
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        "{\"spec\":{\"dataStore\":{\"etcd\":{\"storage\":{\"size\":\"%s\"}}}}}".formatted(size));
+    }
+
+    /** Reports the requested size as the capacity, in place of a CSI driver. */
+    private void finishExpansion() {
+        await().atMost(SOON)
+                .until(() -> claim().get()
+                                .getSpec()
+                                .getResources()
+                                .getRequests()
+                                .get("storage")
+                                .getNumericalAmount()
+                                .longValue()
+                        > 8L << 30);
+        var unused = claim().editStatus(found -> new PersistentVolumeClaimBuilder(found)
+                .editStatus()
+                .withCapacity(found.getSpec().getResources().getRequests())
+                .endStatus()
+                .build());
+    }
+
+    @Test
+    void volume_growsOnlyIfItsClassAllowsIt_andTheMemberKeepsRunning() {
+        TenantControlPlane larger = ACME.withDataStore(d -> d.etcd(e -> e.storage(s -> s.size("10.2Gi"))));
+        try (HostedControlPlanes hcp = cluster.open()) {
+            hcp.apply(ACME).awaitReady(LIMIT);
+            String member = memberUid();
+            patchSize("20Gi");
+            assertThatThrownBy(() -> hcp.reconcile("acme").await(LIMIT))
+                    .hasMessageContaining("set allowVolumeExpansion in StorageClass disks");
+            patchSize("8Gi");
+
+            allowExpansion(true);
+            await().atMost(SOON).until(() -> hcp.plan(larger).obstacles().isEmpty());
+            var growing = hcp.apply(larger);
+            finishExpansion();
+            growing.awaitReady(LIMIT);
+
+            assertThat(hcp.plan("acme").steps()).isEmpty();
+            assertThat(memberUid()).isEqualTo(member);
+            assertThatThrownBy(() -> patchSize("8Gi")).hasMessageContaining("volumes can grow, but not shrink");
         }
     }
 }

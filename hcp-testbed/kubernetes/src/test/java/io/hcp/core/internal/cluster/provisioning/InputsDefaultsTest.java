@@ -145,6 +145,19 @@ class InputsDefaultsTest extends InputPods {
     }
 
     /** Input 4b. */
+    @ParameterizedTest
+    @EnumSource
+    @Tag("remedy")
+    void change_quotaBeyondTheVolume_namesTheSizeThatFits(Client client) {
+        submit(client, spec());
+        String size = told(refusal(client, spec(QUOTA.formatted("8Gi"))), "raise storage.size to at least (\\w+)");
+
+        submit(client, spec(QUOTA.formatted("8Gi"), "dataStore: {etcd: {storage: {size: %s}}}".formatted(size)));
+
+        assertThat(object(CLAIM + 0).text("status", "capacity", "storage")).contains("16Gi");
+    }
+
+    /** Input 4b. */
     @Test
     @Tag("remedy")
     void restore_intoALargerDatastore_allowsTheQuota() {

@@ -215,12 +215,12 @@ public final class PodSchemas {
             StorageProfile::builder,
             StorageProfile.Builder::build,
             List.of(
-                    Field.immutable(Field.optional(
+                    Field.optional(
                             "size",
-                            "Size of the volume, at least twice quotaBackendBytes. Defaults to three times quotaBackendBytes plus 2Gi.",
+                            "Size of the volume, at least twice quotaBackendBytes. Defaults to three times quotaBackendBytes plus 2Gi. Can be increased if the StorageClass allows volume expansion.",
                             Codecs.QUANTITY,
                             StorageProfile::size,
-                            (b, size) -> b.size(size))),
+                            (b, size) -> b.size(size)),
                     Field.immutable(Field.optional(
                             "storageClassName",
                             "Name of the StorageClass of the volume.",

@@ -163,7 +163,10 @@ public final class FabricObjects implements ClusterObjects {
     @Override
     public ClusterObject apply(Lease lease, ClusterObject fields) {
         Permit permit = FabricLeases.checkToMake(lease);
-        Reply reply = rest.send("PATCH", path(fields) + toApply(fields), fields.tree(), APPLY, permit);
+        return applied(fields, rest.send("PATCH", path(fields) + toApply(fields), fields.tree(), APPLY, permit));
+    }
+
+    private ClusterObject applied(ClusterObject fields, Reply reply) {
         return done(
                 isAnother(fields, reply) ? new Reply(409, reply.body()) : reply, "apply", fields.kind(), fields.name());
     }
@@ -178,8 +181,18 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public Optional<ClusterObject> dryRun(ClusterObject fields) {
-        Reply reply = rest.send("PATCH", path(fields) + toApply(fields) + "&dryRun=All", fields.tree(), APPLY);
-        return Optional.of(reply).filter(Reply::isDone).map(stored -> ApiPaths.typed(fields.kind(), stored.body()));
+        return Optional.of(sendDryRun(fields))
+                .filter(Reply::isDone)
+                .map(stored -> ApiPaths.typed(fields.kind(), stored.body()));
+    }
+
+    @Override
+    public void requireAccepted(ClusterObject fields) {
+        ClusterObject unused = applied(fields, sendDryRun(fields));
+    }
+
+    private Reply sendDryRun(ClusterObject fields) {
+        return rest.send("PATCH", path(fields) + toApply(fields) + "&dryRun=All", fields.tree(), APPLY);
     }
 
     /**
