@@ -37,6 +37,14 @@ spool:
   # If set, the pod is evicted when it stores more.
   sizeLimit: ""
 
+# A shared etcd that the operator runs. It is kept when the chart is uninstalled.
+defaultDataStore:
+  # The namespace of the tenants that will use it. It must exist. If empty, no DataStore is created.
+  namespace: ""
+  name: default
+  # The field spec.managedEtcd of the DataStore.
+  managedEtcd: {}
+
 monitoring:
   # Measures requests, CPU and memory of each tenant once a minute, in each instance. CPU and memory need metrics-server.
   measureTenants: true

@@ -24,28 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** A tenant of a shared etcd cannot reach the data of another tenant, or change the members, users and roles of etcd. */
 class EtcdAttacksIT {
-    /**
-     * The requests that etcd allows every authenticated user. The guide lists their consequences under the same names.
-     */
-    private static final Set<String> GRANTED = Set.of(
-            "see how long a lease lasts",
-            "prolong a lease without keys",
-            "guess and end a lease without keys",
-            "make a lease",
-            "see a member's status",
-            "see alarms",
-            "list members",
-            "see the own user",
-            "see the own role",
-            "see the version over HTTP",
-            "see the health over HTTP",
-            "see the metrics over HTTP");
-
-    /** Also allowed since etcd 3.7. Run with {@code -Dhcp.etcd=3.7.3} to test that version. */
-    private static final Set<String> GRANTED_SINCE_37 = Set.of("see whether identities are checked");
-
     private static final Path GUIDE = Path.of(System.getProperty("hcp.top", ".."), "docs/operations/shared-etcd.md");
-    private static final int LINE = 90;
 
     private final CertificateAuthority authority = ContractEtcd.newAuthority();
 
@@ -53,96 +32,14 @@ class EtcdAttacksIT {
         return Programs.version("etcd").startsWith("3.7.");
     }
 
-    private static Set<String> expected() {
-        Set<String> expected = new TreeSet<>(GRANTED);
-        expected.addAll(isOf37() ? GRANTED_SINCE_37 : Set.of());
-        return expected;
-    }
-
     @Test
     void everyAttempt_ofOneTenantOnAnother_fails() throws IOException {
         try (EtcdProcess process = EtcdProcess.single(
-                        authority, "--auto-compaction-mode=periodic", "--auto-compaction-retention=5m");
-                EtcdClient root = process.subject().as("root")) {
+                authority, "--auto-compaction-mode=periodic", "--auto-compaction-retention=5m")) {
             process.subject().enableAuth();
-            assertThat(EtcdIsolationCheck.blockers(root, List.of(process.endpoint())))
-                    .isEmpty();
-            new EtcdTenancy(root, ATTACKER).ensure();
-            new EtcdTenancy(root, NAME).ensure();
-            EtcdVictim victim = settle(process);
-            List<EtcdAttack> onKeys = Stream.of(KeyAttacks.all(victim), LeaseAttacks.all(victim))
-                    .flatMap(List::stream)
-                    .toList();
-            List<EtcdAttack> all = new ArrayList<>(onKeys);
-            all.addAll(StoreAttacks.all(victim));
-            all.addAll(EntranceAttacks.all(process.endpoint(), authority));
 
-            System.out.printf(
-                    "  tenant \"%s\" on tenant \"%s\" of etcd %s%n", ATTACKER, NAME, Programs.version("etcd"));
-            List<String> granted = attack(process, root, victim, all);
-            assertThat(granted).containsExactlyInAnyOrderElementsOf(expected());
-            assertThat(expected())
-                    .allSatisfy(name -> assertThat(Files.readString(GUIDE)).contains(name));
-            assertServes(process);
-            assertWorkForRoot(
-                    process,
-                    onKeys.stream()
-                            .filter(attack -> !granted.contains(attack.name()))
-                            .toList());
+            assertThat(new IsolationSuite(process.endpoint(), authority, authority).run(true)).isPositive();
         }
-    }
-
-    private static EtcdVictim settle(EtcdProcess process) {
-        try (EtcdClient tenant = process.subject().as(NAME)) {
-            return EtcdVictim.settle(tenant);
-        }
-    }
-
-    /** Returns the names of the attempts that succeeded. */
-    private List<String> attack(EtcdProcess process, EtcdClient root, EtcdVictim victim, List<EtcdAttack> attacks) {
-        String before = victim.portrait(root);
-        assertThat(before).contains("old " + SECRET, "new " + SECRET);
-        List<String> granted = new ArrayList<>();
-        try (EtcdVisitor attacker = EtcdVisitor.tenant(process.endpoint(), authority, ATTACKER)) {
-            for (EtcdAttack attack : attacks) {
-                EtcdAttack.Outcome outcome = attack.by(attacker);
-                String answer = outcome.answer();
-                System.out.printf(
-                        "  %-8s %s: %s%n",
-                        outcome.granted() ? "granted" : "refused",
-                        attack.name(),
-                        answer.length() > LINE ? answer.substring(0, LINE) + "..." : answer);
-                assertThat(answer).as(attack.name()).doesNotContain(SECRET, "/acme2345b/");
-                assertThat(victim.portrait(root))
-                        .as("after \"%s\"", attack.name())
-                        .isEqualTo(before);
-                if (outcome.granted()) {
-                    granted.add(attack.name());
-                }
-            }
-        }
-        return granted;
-    }
-
-    /** Asserts that both tenants can still read and write. */
-    private static void assertServes(EtcdProcess process) {
-        for (String tenant : List.of(ATTACKER, NAME)) {
-            try (EtcdClient client = process.subject().as(tenant)) {
-                KeyRange own = KeyRange.below("/" + tenant + "/");
-                assertThat(client.keys().put(client.keys().read(own, 0, 1).entries()))
-                        .isPositive();
-            }
-        }
-    }
-
-    /** Asserts that root succeeds: an attempt that fails for every user would prove nothing. */
-    private void assertWorkForRoot(EtcdProcess process, List<EtcdAttack> attacks) {
-        try (EtcdVisitor root = EtcdVisitor.of(process.endpoint(), authority, authority, "root")) {
-            assertThat(attacks)
-                    .allSatisfy(attack -> assertThat(attack.by(root).granted())
-                            .as("\"%s\" by root", attack.name())
-                            .isTrue());
-        }
-        System.out.printf("  root succeeds with the %d refused attempts on keys and leases%n", attacks.size());
+        assertThat(Files.readString(GUIDE)).contains(IsolationSuite.expected());
     }
 }

@@ -66,11 +66,10 @@ final class EtcdVisitor implements AutoCloseable {
     }
 
     /** Creates a client with the certificate that a tenant's API server gets. */
-    static EtcdVisitor tenant(URI endpoint, CertificateAuthority trusted, String tenantId) {
+    static EtcdVisitor tenant(URI endpoint, CertificateAuthority trusted, CertificateAuthority tenants, String tenantId) {
         ProvidedAuthority signer = ProvidedAuthority.parse(
                 "the signer",
-                trusted.credential().certificatePem(),
-                trusted.credential().keyPem(),
+tenants.credential().certificatePem(), tenants.credential().keyPem(),
                 Clock.systemUTC());
         return of(
                 endpoint,

@@ -75,7 +75,7 @@ class OperatorIT {
         terminal.withHelm()
                 .run(
                         "kubectl label namespace hcp-system pod-security.kubernetes.io/warn=restricted\n" + TEMPLATE
-                                + " --set replicas=2,snapshots.enabled=false,usage=true,protectNamespaces=true,userId=null,nodeSelector.pool=system,priorityClassName=high | kubectl apply --dry-run=server --warnings-as-errors -f -");
+                                + " --set replicas=2,snapshots.enabled=false,usage=true,protectNamespaces=true,defaultDataStore.namespace=default,userId=null,nodeSelector.pool=system,priorityClassName=high | kubectl apply --dry-run=server --warnings-as-errors -f -");
         assertThat(terminal.attempt(TEMPLATE + " --set replicas=2").output())
                 .contains("snapshots.accessMode=ReadWriteMany");
     }

@@ -43,9 +43,18 @@ final class ApiServerInPod {
     }
 
     static Answer answer(UnderWorld world, ClusterObject pod) {
-        boolean allowed = etcdUser(pod).map(world.etcd()::letWrite).orElse(true);
+        boolean allowed = etcdUser(pod).map(world.etcdAt(firstEtcdHost(pod))::letWrite).orElse(true);
         String certificate = shown(world, pod, PodTopology.PORTS.apiServer()).orElse("");
         return new Answer(true, allowed, version(pod), certificate, allowed);
+    }
+
+    private static String firstEtcdHost(ClusterObject pod) {
+        return pod.parts("spec", "containers").stream()
+                .flatMap(container -> container.texts("args").stream())
+                .filter(argument -> argument.startsWith("--etcd-servers=https://"))
+                .map(argument -> argument.replaceFirst("[^/]*//([^:]*).*", "$1"))
+                .findFirst()
+                .orElse("");
     }
 
     /**

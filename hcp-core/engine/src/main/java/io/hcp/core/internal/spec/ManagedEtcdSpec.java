@@ -145,7 +145,7 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
      * count, so the user can go back from a version or a size that does not work.
      *
      * @param version the version that all members have run
-     * @param size the size of the largest volume
+     * @param size the size of the smallest volume
      */
     public void checkAgainst(Optional<String> version, Optional<Quantity> size, Problems problems) {
         version.map(EtcdVersions::minor)

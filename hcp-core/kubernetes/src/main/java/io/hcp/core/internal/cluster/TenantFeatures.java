@@ -48,7 +48,7 @@ import io.hcp.core.internal.cluster.etcd.MemberReadiness;
 import io.hcp.core.internal.cluster.members.MemberWait;
 import io.hcp.core.internal.cluster.members.QuorumRecovery;
 import io.hcp.core.internal.cluster.etcd.StrandedMembers;
-import io.hcp.core.internal.cluster.etcd.VolumeGrowth;
+import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.core.internal.cluster.etcd.VolumeSteps;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;

@@ -26,7 +26,7 @@ import java.util.Optional;
 record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time time, StoreAccess access) {
     void make(DataStore spec) {
         if (spec.managedEtcd().isPresent()) {
-            withEtcd(spec, (lease, stored) -> etcds().make(lease, stored));
+            withEtcd(spec, (lease, stored) -> etcds().make(lease, stored.spec(), !stored.tenants().isEmpty()));
         }
         spec.cloudNativePg().ifPresent(desired -> {
             try (Lease lease = objects.acquire(spec.name())) {
@@ -37,14 +37,14 @@ record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time tim
     }
 
     void replaceData(DataStore spec, String id, Consumer<EtcdClient> fill) {
-        withEtcd(spec, (lease, stored) -> etcds().replaceData(lease, stored, id, fill));
+        withEtcd(spec, (lease, stored) -> etcds().replaceData(lease, stored.spec(), id, fill));
     }
 
     /** Runs work with the spec as it is stored once the Lease is held, so that an older spec is never applied. */
-    private void withEtcd(DataStore spec, BiConsumer<Lease, DataStore> work) {
+    private void withEtcd(DataStore spec, BiConsumer<Lease, DataStoreResource> work) {
         try (Lease lease = objects.acquire(spec.name())) {
             keepForCluster(lease, spec.name());
-            work.accept(lease, objects.find(spec.name()).orElseThrow().spec());
+            work.accept(lease, objects.find(spec.name()).orElseThrow());
         }
     }
 

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.crd;
+import io.hcp.api.model.DataStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -55,6 +56,8 @@ class PodsPermissionsTest {
             hcp.apply(SharingWorld.store(world).withName("other"));
             hcp.apply(SharingWorld.tenant("globe", "t345cdfghjkmnpqr")).awaitReady(LIMIT);
             hcp.deleteDataStore("other");
+            hcp.apply(DataStore.builder().name("managed").managedEtcd(etcd -> etcd.members(1)).build());
+            hcp.deleteDataStore("managed");
         }
         SortedSet<String> used = new TreeSet<>();
         cluster.requests().forEach(request -> used.addAll(Rights.needed(request)));

@@ -1,4 +1,7 @@
 package io.hcp.core.internal.cluster.datastore;
+import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.Crashed;
+import io.hcp.api.error.HcpException;
 import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.api.model.TenantControlPlane;
 import java.io.IOException;
@@ -57,6 +60,18 @@ abstract class ManagedEtcdPods {
 
     void create(TenantControlPlane tenant) {
         with(hcp -> hcp.apply(tenant).awaitReady(LIMIT));
+    }
+
+    /** Runs work in a process that is killed after this many writes. Returns false if the work ends before that. */
+    boolean killAfter(int write, Consumer<HostedControlPlanes> work) {
+        FakeUnderCluster victim = world.open().crashAt(write, true);
+        try (HostedControlPlanes hcp = InMemoryPods.on(victim)) {
+            work.accept(hcp);
+        } catch (HcpException | Crashed e) {
+            assertThat(victim.isCrashed()).as("%s", e).isTrue();
+        }
+        world.time().advance(UnderWorld.LEASE_LASTS);
+        return victim.isCrashed();
     }
 
     FakeEtcd etcd() {

@@ -77,10 +77,10 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
         loseVolume(0);
 
         assertThatThrownBy(() -> apply(store(1)))
-                .hasMessageContaining("kubectl annotate --overwrite secret shared--etcd-ca hcp.io/etcd-phase=Creating");
+                .hasMessageContaining("kubectl annotate --overwrite secret shared--etcd-ca hcp.io/etcd-phase=Discarded");
         assertThat(members()).noneMatch(PodView::isReady);
 
-        annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Creating");
+        annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Discarded");
         apply(store(1));
         assertSettled(store(1));
     }
@@ -89,6 +89,7 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
     void apply_secretOfAnUnfinishedCreationCameBack_deletesNoData() {
         begin(3);
         annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Creating");
+        world.destroy("StatefulSet shared--etcd");
 
         apply(store(3));
 
@@ -188,15 +189,8 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
         boolean killed = true;
         for (int write = 1; killed; write += STRIDE) {
             before.run();
-            FakeUnderCluster victim = world.open().crashAt(write, true);
-            try (HostedControlPlanes hcp = InMemoryPods.on(victim)) {
-                work.accept(hcp);
-            } catch (HcpException | Crashed e) {
-                assertThat(victim.isCrashed()).as("%s", e).isTrue();
-            }
-            killed = victim.isCrashed();
-            world.time().advance(UnderWorld.LEASE_LASTS);
-            assertThatCode(after::run).as("write %d", write).doesNotThrowAnyException();
+            killed = killAfter(write, work);
+assertThatCode(after::run).as("write %d", write).doesNotThrowAnyException();
         }
     }
 }

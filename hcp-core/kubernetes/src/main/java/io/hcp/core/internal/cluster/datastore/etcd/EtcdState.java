@@ -24,6 +24,8 @@ record EtcdState(ClusterObject secret) {
     enum Phase {
         CREATING("Creating"),
         RESTORING("Restoring"),
+        /** Set by the user, to give up the data. */
+        DISCARDED("Discarded"),
         SERVING("Serving");
 
         private final String text;

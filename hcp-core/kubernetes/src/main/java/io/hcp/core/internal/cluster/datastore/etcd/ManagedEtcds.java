@@ -1,4 +1,6 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import java.util.stream.Stream;
+import io.hcp.core.internal.cluster.view.ClaimView;
 import java.util.function.UnaryOperator;
 import io.hcp.core.internal.cluster.members.MemberConnections;
 import io.hcp.api.error.HcpException;
@@ -47,18 +49,19 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
             List.of(Kind.SECRET, Kind.SERVICE_ACCOUNT, Kind.SERVICE, Kind.DISRUPTION_BUDGET, Kind.NETWORK_POLICY);
 
     /** The collaborators of one run. */
-    private record Run(EtcdState.Phase phase, EmptyStore empty, StoreEtcdSteps steps) {}
+    private record Run(EtcdState state, EmptyStore empty, StoreEtcdSteps steps) {}
 
     /** Brings etcd to the spec, and waits until each change is finished. */
-    public void make(Lease lease, DataStore spec) {
+    public void make(Lease lease, DataStore spec, boolean hasTenants) {
         Run run = prepare(lease, spec);
-        if (run.phase() == EtcdState.Phase.RESTORING) {
+        EtcdState.Phase phase = phase(run.state(), workloads(spec.name()), hasTenants);
+        if (phase == EtcdState.Phase.RESTORING) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "the restore of datastore \"%s\" has not finished".formatted(spec.name()),
                     "restore a snapshot of the datastore again");
         }
-        if (run.phase() == EtcdState.Phase.CREATING) {
+        if (phase != EtcdState.Phase.SERVING) {
             run.empty().start(etcd -> {}, UnaryOperator.identity());
         }
         run.steps().converge();
@@ -94,7 +97,7 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
         var roll = new EtcdRoll(time, workloads, status, watch, connections);
         var waits = new MemberWait(cluster, time, workloads, status, diagnostics);
         return new Run(
-                phase(state, workloads),
+                state,
                 new EmptyStore(context, watch, connections, clock),
                 new StoreEtcdSteps(
                         context,
@@ -104,14 +107,13 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
                         new QuorumRecovery(workloads, roll, waits)));
     }
 
-    /**
-     * Returns the phase. A backup may have brought back the Secret of an unfinished creation, so members that run the
-     * normal template and have a quorum are never treated as empty.
-     */
-    private static EtcdState.Phase phase(EtcdState state, TenantWorkloads workloads) {
-        boolean serves = state.phase() == EtcdState.Phase.CREATING
-                && workloads.readyMembers().stream().anyMatch(pod -> !ObservedMembers.isSeeded(pod));
-        return serves ? EtcdState.Phase.SERVING : state.phase();
+    /** Returns the phase. A backup may bring back the Secret of an unfinished creation, which must not cost any data. */
+    private static EtcdState.Phase phase(EtcdState state, TenantWorkloads workloads, boolean hasTenants) {
+        boolean hasServed = state.phase() == EtcdState.Phase.CREATING
+                && hasTenants
+                && !workloads.claims().isEmpty()
+                && workloads.etcd().filter(set -> new ObservedMembers(set).isSeeded()).isEmpty();
+        return hasServed ? EtcdState.Phase.SERVING : state.phase();
     }
 
     /**
@@ -131,9 +133,11 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
         ManagedEtcdSpec spec = ManagedEtcdSpec.of(store).orElseThrow();
         Optional<Quantity> size = workloads.claims().stream()
                 .filter(any -> state.phase() != EtcdState.Phase.CREATING)
-                .flatMap(claim -> claim.text("spec", "resources", "requests", "storage").stream())
-                .map(Quantity::parse)
-                .max(Comparator.naturalOrder());
+                // A driver may have rounded the capacity up, or may not have reached the request.
+                .flatMap(claim -> Stream.concat(
+                        claim.text("spec", "resources", "requests", "storage").map(Quantity::parse).stream(),
+                        new ClaimView(claim).capacity().stream()))
+                .min(Comparator.naturalOrder());
         ManagedEtcdSpec resolved = spec.running(state.version().orElseGet(spec::version), size);
         Problems problems = new Problems();
         resolved.check(List.of(), problems);

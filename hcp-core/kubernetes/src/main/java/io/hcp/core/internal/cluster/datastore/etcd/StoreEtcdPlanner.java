@@ -48,7 +48,7 @@ record StoreEtcdPlanner(TenantNames names, Optional<ObservedMembers> members, Vo
                     ErrorKind.BLOCKED,
                     "all volumes of datastore \"%s\" are lost".formatted(store),
                     "restore a snapshot of the datastore; or start an empty etcd, and restore each tenant: kubectl annotate --overwrite secret %s %s=%s"
-                            .formatted(StoreServer.membersAuthority(store), EtcdState.PHASE, EtcdState.Phase.CREATING));
+                            .formatted(StoreServer.membersAuthority(store), EtcdState.PHASE, EtcdState.Phase.DISCARDED));
         }
         if (volumes.lackQuorum()) {
             throw new HcpException(

@@ -1,4 +1,7 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.core.internal.cluster.members.VolumeGrowth;
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.members.MemberConnections;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,6 +43,7 @@ record StoreEtcdSteps(
                     case UPDATE -> "";
                 };
         report(done);
+        growVolumes();
         update();
     }
 
@@ -84,12 +88,27 @@ record StoreEtcdSteps(
         return done;
     }
 
+    private void growVolumes() {
+        TenantWorkloads workloads = context.workloads();
+        ClusterObject statefulSet = context.statefulSet();
+        VolumeGrowth growth = new VolumeGrowth(workloads, roll.time(), "spec.managedEtcd.storage.size");
+        VolumeGrowth.Work work = growth.observe(
+                new StatefulSetView(statefulSet).volumeSize().orElseThrow(), workloads.etcd(), workloads.claims());
+        work.refusal().filter(any -> work.outdatedSet()).ifPresent(refusal -> {
+            throw new HcpException(ErrorKind.BLOCKED, refusal.problem(), refusal.remedy());
+        });
+        if (!work.isEmpty()) {
+            var callbacks = new VolumeGrowth.Callbacks(context.status()::waitingFor, () -> {}, context::apply);
+            report("the volumes have grown to " + growth.run(context.lease(), work, statefulSet, callbacks));
+        }
+    }
+
     private void update() {
         ClusterObject statefulSet = context.statefulSet();
         context.apply(statefulSet);
         roll.run(context.lease(), statefulSet).ifPresent(this::report);
         context.recordVolumes();
-        context.record(state -> state.withVersion(context.rendered().spec().version()));
+        context.record(state -> state.with(EtcdState.Phase.SERVING).withVersion(context.rendered().spec().version()));
         ClusterObject seed = Models.tree(context.rendered().closed().seed());
         ClusterObjects objects = context.workloads().objects();
         objects.get(Kind.SECRET, seed.name()).ifPresent(found -> objects.delete(context.lease(), found));

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
 import java.util.Optional;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.cluster.plan.Drift;
@@ -73,7 +74,7 @@ record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObj
             Optional<ClusterObject> live = objects.get(fields.kind(), fields.name());
             return live.filter(found -> Drift.between(fields.tree(), found.tree()).isEmpty())
                     .orElseGet(() -> objects.apply(
-                            lease(), fields.with(live.flatMap(ClusterObject::uid).orElse(null), "metadata", "uid")));
+                            lease(), live.map(found -> StatefulSetView.keepingVolumeSize(fields, found)).orElse(fields).with(live.flatMap(ClusterObject::uid).orElse(null), "metadata", "uid")));
         });
         applied.byId.put(stored.id(), stored);
     }

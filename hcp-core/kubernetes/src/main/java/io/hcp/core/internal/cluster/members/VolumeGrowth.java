@@ -1,4 +1,4 @@
-package io.hcp.core.internal.cluster.etcd;
+package io.hcp.core.internal.cluster.members;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
