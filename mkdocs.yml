@@ -73,6 +73,7 @@ nav:
       - operations/snapshots.md
       - operations/buckets.md
       - operations/shared-etcd.md
+      - operations/managed-etcd.md
       - operations/postgresql.md
       - operations/moving.md
       - operations/monitoring.md

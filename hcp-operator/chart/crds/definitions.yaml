@@ -5735,9 +5735,8 @@ spec:
       jsonPath: '.metadata.creationTimestamp'
     schema:
       openAPIV3Schema:
-        description: 'A datastore that tenants in this namespace can share: an existing
-          etcd cluster, an existing PostgreSQL server, or a PostgreSQL cluster that
-          hcp creates.'
+        description: 'A datastore that tenants in this namespace can share: an etcd
+          cluster or a PostgreSQL server, which either exists or is created by hcp.'
         properties:
           apiVersion:
             description: API version of this resource's schema.
@@ -5798,6 +5797,1175 @@ spec:
                 - administrator
                 - signer
                 type: object
+              managedEtcd:
+                description: An etcd cluster that hcp runs. It is deleted, with its
+                  volumes, once this DataStore and its last tenant are deleted.
+                properties:
+                  members:
+                    description: 'Number of etcd members: 1, 3 or 5. Each needs a
+                      node of its own. Can be increased. Defaults to 3.'
+                    enum:
+                    - 1
+                    - 3
+                    - 5
+                    format: int32
+                    type: integer
+                  quotaBackendBytes:
+                    anyOf:
+                    - type: integer
+                    - type: string
+                    description: Maximum size of the etcd database, from 64Mi to 16Gi.
+                      Defaults to 2Gi.
+                    exclusiveMaximum: true
+                    maxLength: 30
+                    maximum: 1000000000000000000
+                    minimum: 0
+                    pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                        < 0
+                      message: use a size below 8192Pi
+                    - rule: quantity(string(self)).compareTo(quantity('64Mi')) >=
+                        0 && quantity(string(self)).compareTo(quantity('16Gi')) <=
+                        0
+                      message: use a size from 64Mi to 16Gi
+                  heartbeatInterval:
+                    description: Interval between the leader's heartbeats, from 10ms
+                      to 10s. Defaults to 100ms.
+                    maxLength: 100
+                    pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('10ms') && duration(self) <=
+                        duration('10s')
+                      message: use a duration from 10ms to 10s
+                  electionTimeout:
+                    description: Time without a heartbeat after which a member starts
+                      an election, from 5 times heartbeatInterval to 50s. Defaults
+                      to 1s.
+                    maxLength: 100
+                    pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('0s') && duration(self) <=
+                        duration('50s')
+                      message: use a duration from 0s to 50s
+                  snapshotCount:
+                    description: Number of committed transactions that trigger a Raft
+                      snapshot. Defaults to 10000.
+                    format: int64
+                    minimum: 1
+                    type: integer
+                  extraArgs:
+                    additionalProperties:
+                      type: string
+                    description: Additional flags of etcd, without leading dashes.
+                      Flags that hcp sets are rejected.
+                    type: object
+                  env:
+                    additionalProperties:
+                      type: string
+                    description: Additional environment variables of the container.
+                      Must not contain secrets. Not supported by the local backend.
+                    type: object
+                  resources:
+                    description: Compute resources of the container.
+                    properties:
+                      requests:
+                        description: Minimum compute resources reserved for the container.
+                          In a TenantControlPlane, unset values get a default that
+                          depends on the container.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Amount of CPU, for example 250m.
+                            maxLength: 30
+                            maximum: 999999
+                            minimum: 0
+                            pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Amount of memory, for example 512Mi.
+                            exclusiveMaximum: true
+                            maxLength: 30
+                            maximum: 1000000000000000000
+                            minimum: 0
+                            pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                < 0
+                              message: use a size below 8192Pi
+                        type: object
+                      limits:
+                        description: Maximum compute resources allowed. For the API
+                          server, controller manager, scheduler and etcd, the memory
+                          limit defaults to at least 10 times the memory request.
+                          Other limits are unset by default.
+                        properties:
+                          cpu:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Amount of CPU, for example 250m.
+                            maxLength: 30
+                            maximum: 999999
+                            minimum: 0
+                            pattern: '^(?:\d{1,9}m|\d{1,6}(?:\.\d{1,3})?)$'
+                            x-kubernetes-int-or-string: true
+                          memory:
+                            anyOf:
+                            - type: integer
+                            - type: string
+                            description: Amount of memory, for example 512Mi.
+                            exclusiveMaximum: true
+                            maxLength: 30
+                            maximum: 1000000000000000000
+                            minimum: 0
+                            pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                            x-kubernetes-int-or-string: true
+                            x-kubernetes-validations:
+                            - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                                < 0
+                              message: use a size below 8192Pi
+                        type: object
+                    type: object
+                  storage:
+                    description: Persistent volume of each member.
+                    properties:
+                      size:
+                        anyOf:
+                        - type: integer
+                        - type: string
+                        description: Size of the volume, at least twice quotaBackendBytes.
+                          Defaults to three times quotaBackendBytes plus 2Gi. Can
+                          be increased if the StorageClass allows volume expansion.
+                        exclusiveMaximum: true
+                        maxLength: 30
+                        maximum: 1000000000000000000
+                        minimum: 0
+                        pattern: '^(?:\d{1,18}(?:\.\d{1,9})?(?:Ki|Mi|Gi|Ti|Pi|k|M|G|T|P)?)$'
+                        x-kubernetes-int-or-string: true
+                        x-kubernetes-validations:
+                        - rule: quantity(string(self)).compareTo(quantity('9223372036854775807'))
+                            < 0
+                          message: use a size below 8192Pi
+                      storageClassName:
+                        description: Name of the StorageClass of the volume.
+                        type: string
+                    type: object
+                  pods:
+                    description: Scheduling settings and metadata of the pods. By
+                      default, the pods are spread across nodes.
+                    properties:
+                      nodeSelector:
+                        additionalProperties:
+                          type: string
+                        description: Labels that a node must have to run the pods.
+                        type: object
+                      tolerations:
+                        description: Tolerations of the pods.
+                        items:
+                          description: A toleration for matching node taints.
+                          properties:
+                            key:
+                              description: Taint key to match. If unset, all keys
+                                match, and the operator must be Exists.
+                              type: string
+                            operator:
+                              description: Operator that relates the key to the value.
+                                Defaults to Equal.
+                              enum:
+                              - Equal
+                              - Exists
+                              type: string
+                            value:
+                              description: Taint value to match. Not allowed with
+                                operator Exists.
+                              type: string
+                            effect:
+                              description: Taint effect to match. Defaults to all
+                                effects.
+                              enum:
+                              - NoSchedule
+                              - PreferNoSchedule
+                              - NoExecute
+                              type: string
+                            tolerationSeconds:
+                              description: Number of seconds for which the taint is
+                                tolerated. Defaults to forever. Allowed only with
+                                effect NoExecute.
+                              format: int64
+                              type: integer
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      affinity:
+                        description: Node affinity, pod affinity and pod anti-affinity
+                          rules of the pods.
+                        properties:
+                          nodeAffinity:
+                            description: Node affinity scheduling rules.
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Requirements that a node must meet for
+                                  the pod to be scheduled on it.
+                                properties:
+                                  nodeSelectorTerms:
+                                    description: Node selector terms. A node must
+                                      match at least one.
+                                    items:
+                                      description: A node selector term, which matches
+                                        nodes that meet all of its requirements.
+                                      properties:
+                                        matchExpressions:
+                                          description: Requirements on the node's
+                                            labels.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchFields:
+                                          description: Requirements on the node's
+                                            fields. Only metadata.name is supported.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    type: array
+                                    x-kubernetes-list-type: atomic
+                                type: object
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Weighted node selector terms. The scheduler
+                                  prefers nodes that match them.
+                                items:
+                                  description: A weighted preference for nodes.
+                                  properties:
+                                    weight:
+                                      description: Weight of the term, from 1 to 100.
+                                      format: int32
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                    preference:
+                                      description: Node selector term that the weight
+                                        applies to.
+                                      properties:
+                                        matchExpressions:
+                                          description: Requirements on the node's
+                                            labels.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        matchFields:
+                                          description: Requirements on the node's
+                                            fields. Only metadata.name is supported.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                  required:
+                                  - weight
+                                  - preference
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                          podAffinity:
+                            description: Pod affinity scheduling rules, for co-locating
+                              the pods with other pods.
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that must all be satisfied for
+                                  the pod to be scheduled.
+                                items:
+                                  description: A pod affinity term, which matches
+                                    the topology domains in which the selected pods
+                                    run.
+                                  properties:
+                                    topologyKey:
+                                      description: Key of the node label whose values
+                                        define the topology domains.
+                                      type: string
+                                    labelSelector:
+                                      description: Label selector for the pods that
+                                        the term refers to. If unset, no pods match.
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels that must have exactly
+                                            these values.
+                                          type: object
+                                        matchExpressions:
+                                          description: Label selector requirements,
+                                            all of which must be met.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    namespaces:
+                                      description: Namespaces of the selected pods.
+                                        If both this and namespaceSelector are unset,
+                                        the tenant's namespace is used.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      description: Label selector for additional namespaces
+                                        of the selected pods.
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels that must have exactly
+                                            these values.
+                                          type: object
+                                        matchExpressions:
+                                          description: Label selector requirements,
+                                            all of which must be met.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    matchLabelKeys:
+                                      description: Keys of labels that must have the
+                                        same value on the selected pods as on the
+                                        pod being scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      description: Keys of labels that must have a
+                                        different value on the selected pods than
+                                        on the pod being scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Weighted terms that the scheduler tries
+                                  to satisfy.
+                                items:
+                                  description: A weighted pod affinity or anti-affinity
+                                    term.
+                                  properties:
+                                    weight:
+                                      description: Weight of the term, from 1 to 100.
+                                      format: int32
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                    podAffinityTerm:
+                                      description: Pod affinity term that the weight
+                                        applies to.
+                                      properties:
+                                        topologyKey:
+                                          description: Key of the node label whose
+                                            values define the topology domains.
+                                          type: string
+                                        labelSelector:
+                                          description: Label selector for the pods
+                                            that the term refers to. If unset, no
+                                            pods match.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels that must have exactly
+                                                these values.
+                                              type: object
+                                            matchExpressions:
+                                              description: Label selector requirements,
+                                                all of which must be met.
+                                              items:
+                                                description: A selector requirement.
+                                                properties:
+                                                  key:
+                                                    description: Label key that the
+                                                      requirement applies to.
+                                                    type: string
+                                                  operator:
+                                                    description: Operator that relates
+                                                      the key to the values.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: Values to compare
+                                                      with. Must be empty if the operator
+                                                      is Exists or DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        namespaces:
+                                          description: Namespaces of the selected
+                                            pods. If both this and namespaceSelector
+                                            are unset, the tenant's namespace is used.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        namespaceSelector:
+                                          description: Label selector for additional
+                                            namespaces of the selected pods.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels that must have exactly
+                                                these values.
+                                              type: object
+                                            matchExpressions:
+                                              description: Label selector requirements,
+                                                all of which must be met.
+                                              items:
+                                                description: A selector requirement.
+                                                properties:
+                                                  key:
+                                                    description: Label key that the
+                                                      requirement applies to.
+                                                    type: string
+                                                  operator:
+                                                    description: Operator that relates
+                                                      the key to the values.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: Values to compare
+                                                      with. Must be empty if the operator
+                                                      is Exists or DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        matchLabelKeys:
+                                          description: Keys of labels that must have
+                                            the same value on the selected pods as
+                                            on the pod being scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        mismatchLabelKeys:
+                                          description: Keys of labels that must have
+                                            a different value on the selected pods
+                                            than on the pod being scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                  required:
+                                  - weight
+                                  - podAffinityTerm
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                          podAntiAffinity:
+                            description: Pod anti-affinity scheduling rules, for separating
+                              the pods from other pods.
+                            properties:
+                              requiredDuringSchedulingIgnoredDuringExecution:
+                                description: Terms that must all be satisfied for
+                                  the pod to be scheduled.
+                                items:
+                                  description: A pod affinity term, which matches
+                                    the topology domains in which the selected pods
+                                    run.
+                                  properties:
+                                    topologyKey:
+                                      description: Key of the node label whose values
+                                        define the topology domains.
+                                      type: string
+                                    labelSelector:
+                                      description: Label selector for the pods that
+                                        the term refers to. If unset, no pods match.
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels that must have exactly
+                                            these values.
+                                          type: object
+                                        matchExpressions:
+                                          description: Label selector requirements,
+                                            all of which must be met.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    namespaces:
+                                      description: Namespaces of the selected pods.
+                                        If both this and namespaceSelector are unset,
+                                        the tenant's namespace is used.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    namespaceSelector:
+                                      description: Label selector for additional namespaces
+                                        of the selected pods.
+                                      properties:
+                                        matchLabels:
+                                          additionalProperties:
+                                            type: string
+                                          description: Labels that must have exactly
+                                            these values.
+                                          type: object
+                                        matchExpressions:
+                                          description: Label selector requirements,
+                                            all of which must be met.
+                                          items:
+                                            description: A selector requirement.
+                                            properties:
+                                              key:
+                                                description: Label key that the requirement
+                                                  applies to.
+                                                type: string
+                                              operator:
+                                                description: Operator that relates
+                                                  the key to the values.
+                                                enum:
+                                                - In
+                                                - NotIn
+                                                - Exists
+                                                - DoesNotExist
+                                                - Gt
+                                                - Lt
+                                                type: string
+                                              values:
+                                                description: Values to compare with.
+                                                  Must be empty if the operator is
+                                                  Exists or DoesNotExist.
+                                                items:
+                                                  type: string
+                                                type: array
+                                                x-kubernetes-list-type: atomic
+                                            required:
+                                            - key
+                                            - operator
+                                            type: object
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      type: object
+                                    matchLabelKeys:
+                                      description: Keys of labels that must have the
+                                        same value on the selected pods as on the
+                                        pod being scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                    mismatchLabelKeys:
+                                      description: Keys of labels that must have a
+                                        different value on the selected pods than
+                                        on the pod being scheduled.
+                                      items:
+                                        type: string
+                                      type: array
+                                      x-kubernetes-list-type: atomic
+                                  required:
+                                  - topologyKey
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                              preferredDuringSchedulingIgnoredDuringExecution:
+                                description: Weighted terms that the scheduler tries
+                                  to satisfy.
+                                items:
+                                  description: A weighted pod affinity or anti-affinity
+                                    term.
+                                  properties:
+                                    weight:
+                                      description: Weight of the term, from 1 to 100.
+                                      format: int32
+                                      maximum: 100
+                                      minimum: 1
+                                      type: integer
+                                    podAffinityTerm:
+                                      description: Pod affinity term that the weight
+                                        applies to.
+                                      properties:
+                                        topologyKey:
+                                          description: Key of the node label whose
+                                            values define the topology domains.
+                                          type: string
+                                        labelSelector:
+                                          description: Label selector for the pods
+                                            that the term refers to. If unset, no
+                                            pods match.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels that must have exactly
+                                                these values.
+                                              type: object
+                                            matchExpressions:
+                                              description: Label selector requirements,
+                                                all of which must be met.
+                                              items:
+                                                description: A selector requirement.
+                                                properties:
+                                                  key:
+                                                    description: Label key that the
+                                                      requirement applies to.
+                                                    type: string
+                                                  operator:
+                                                    description: Operator that relates
+                                                      the key to the values.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: Values to compare
+                                                      with. Must be empty if the operator
+                                                      is Exists or DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        namespaces:
+                                          description: Namespaces of the selected
+                                            pods. If both this and namespaceSelector
+                                            are unset, the tenant's namespace is used.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        namespaceSelector:
+                                          description: Label selector for additional
+                                            namespaces of the selected pods.
+                                          properties:
+                                            matchLabels:
+                                              additionalProperties:
+                                                type: string
+                                              description: Labels that must have exactly
+                                                these values.
+                                              type: object
+                                            matchExpressions:
+                                              description: Label selector requirements,
+                                                all of which must be met.
+                                              items:
+                                                description: A selector requirement.
+                                                properties:
+                                                  key:
+                                                    description: Label key that the
+                                                      requirement applies to.
+                                                    type: string
+                                                  operator:
+                                                    description: Operator that relates
+                                                      the key to the values.
+                                                    enum:
+                                                    - In
+                                                    - NotIn
+                                                    - Exists
+                                                    - DoesNotExist
+                                                    - Gt
+                                                    - Lt
+                                                    type: string
+                                                  values:
+                                                    description: Values to compare
+                                                      with. Must be empty if the operator
+                                                      is Exists or DoesNotExist.
+                                                    items:
+                                                      type: string
+                                                    type: array
+                                                    x-kubernetes-list-type: atomic
+                                                required:
+                                                - key
+                                                - operator
+                                                type: object
+                                              type: array
+                                              x-kubernetes-list-type: atomic
+                                          type: object
+                                        matchLabelKeys:
+                                          description: Keys of labels that must have
+                                            the same value on the selected pods as
+                                            on the pod being scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                        mismatchLabelKeys:
+                                          description: Keys of labels that must have
+                                            a different value on the selected pods
+                                            than on the pod being scheduled.
+                                          items:
+                                            type: string
+                                          type: array
+                                          x-kubernetes-list-type: atomic
+                                      required:
+                                      - topologyKey
+                                      type: object
+                                  required:
+                                  - weight
+                                  - podAffinityTerm
+                                  type: object
+                                type: array
+                                x-kubernetes-list-type: atomic
+                            type: object
+                        type: object
+                      topologySpreadConstraints:
+                        description: Topology spread constraints of the pods. Each
+                          replaces the default constraint with the same topologyKey.
+                        items:
+                          description: A constraint on how pods are spread across
+                            topology domains.
+                          properties:
+                            maxSkew:
+                              description: Maximum difference in the number of matching
+                                pods between topology domains, at least 1.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            topologyKey:
+                              description: Key of the node label whose values define
+                                the topology domains.
+                              type: string
+                            whenUnsatisfiable:
+                              description: Action to take if a pod cannot satisfy
+                                the constraint.
+                              enum:
+                              - DoNotSchedule
+                              - ScheduleAnyway
+                              type: string
+                            labelSelector:
+                              description: Label selector for the pods to count. Defaults
+                                to the pods that this constraint is set on.
+                              properties:
+                                matchLabels:
+                                  additionalProperties:
+                                    type: string
+                                  description: Labels that must have exactly these
+                                    values.
+                                  type: object
+                                matchExpressions:
+                                  description: Label selector requirements, all of
+                                    which must be met.
+                                  items:
+                                    description: A selector requirement.
+                                    properties:
+                                      key:
+                                        description: Label key that the requirement
+                                          applies to.
+                                        type: string
+                                      operator:
+                                        description: Operator that relates the key
+                                          to the values.
+                                        enum:
+                                        - In
+                                        - NotIn
+                                        - Exists
+                                        - DoesNotExist
+                                        - Gt
+                                        - Lt
+                                        type: string
+                                      values:
+                                        description: Values to compare with. Must
+                                          be empty if the operator is Exists or DoesNotExist.
+                                        items:
+                                          type: string
+                                        type: array
+                                        x-kubernetes-list-type: atomic
+                                    required:
+                                    - key
+                                    - operator
+                                    type: object
+                                  type: array
+                                  x-kubernetes-list-type: atomic
+                              type: object
+                            minDomains:
+                              description: Minimum number of eligible topology domains.
+                                Allowed only with DoNotSchedule.
+                              format: int32
+                              minimum: 1
+                              type: integer
+                            matchLabelKeys:
+                              description: Keys of labels that must have the same
+                                value on the counted pods as on the pod being scheduled.
+                              items:
+                                type: string
+                              type: array
+                              x-kubernetes-list-type: atomic
+                            nodeAffinityPolicy:
+                              description: Whether the pod's node selector and node
+                                affinity are honored when calculating the skew. Defaults
+                                to Honor.
+                              enum:
+                              - Honor
+                              - Ignore
+                              type: string
+                            nodeTaintsPolicy:
+                              description: Whether node taints are honored when calculating
+                                the skew. Defaults to Ignore.
+                              enum:
+                              - Honor
+                              - Ignore
+                              type: string
+                          required:
+                          - maxSkew
+                          - topologyKey
+                          - whenUnsatisfiable
+                          type: object
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      priorityClassName:
+                        description: Name of the PriorityClass of the pods.
+                        type: string
+                      runtimeClassName:
+                        description: Name of the RuntimeClass of the pods.
+                        type: string
+                      labels:
+                        additionalProperties:
+                          type: string
+                        description: Additional labels of the pods.
+                        type: object
+                      annotations:
+                        additionalProperties:
+                          type: string
+                        description: Additional annotations of the pods.
+                        type: object
+                      userIds:
+                        description: Source of the pods' user and group IDs. Defaults
+                          at creation to FromNamespace on OpenShift, and to Fixed
+                          elsewhere.
+                        enum:
+                        - Fixed
+                        - FromNamespace
+                        type: string
+                    type: object
+                  version:
+                    description: Version of etcd. Can be raised by one minor version
+                      at a time. Defaults to the version that runs.
+                    maxLength: 16
+                    pattern: '^(?:3\.[0-9]{1,3}\.[0-9]{1,3})$'
+                    type: string
+                  leafValidity:
+                    description: Lifetime of the members' certificates, from 1h to
+                      8760h. Defaults to 8760h.
+                    maxLength: 100
+                    pattern: '^(?:[-+]?(?:0|(?:(\d+\.?\d*|\.\d+)(ns|us|µs|μs|ms|s|m|h))+))$'
+                    type: string
+                    x-kubernetes-validations:
+                    - rule: duration(self) >= duration('1h') && duration(self) <=
+                        duration('8760h')
+                      message: use a duration from 1h to 8760h
+                  registrySettings:
+                    description: Registry and pull settings of the etcd image.
+                    properties:
+                      registry:
+                        description: Image registry, optionally with a path prefix.
+                          Defaults to registry.k8s.io.
+                        type: string
+                      imagePullPolicy:
+                        description: Image pull policy. Defaults to IfNotPresent.
+                        enum:
+                        - Always
+                        - IfNotPresent
+                        - Never
+                        type: string
+                      images:
+                        additionalProperties:
+                          description: An override of an image's repository or tag.
+                          properties:
+                            repository:
+                              description: Full image name without a tag, for example
+                                registry.example.com/k8s/apiserver. Defaults to the
+                                standard name in the configured registry.
+                              type: string
+                            tagSuffix:
+                              description: Suffix appended to the version in the tag,
+                                for example -fips. Defaults to none.
+                              type: string
+                            tag:
+                              description: Complete image tag. Allowed only for images
+                                whose version hcp does not depend on, such as CoreDNS.
+                              type: string
+                          type: object
+                        description: Image overrides, keyed by the standard image
+                          name without registry and tag, such as kube-apiserver or
+                          coredns/coredns.
+                        type: object
+                      imageDigests:
+                        additionalProperties:
+                          maxLength: 71
+                          pattern: '^(?:sha256:[0-9a-f]{64})$'
+                          type: string
+                        description: Digests (sha256:...) to pin images to, keyed
+                          by image name and tag, such as kube-apiserver:v1.36.3.
+                        type: object
+                      imagePullSecrets:
+                        description: Names of the Secrets used to pull images.
+                        items:
+                          type: string
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                type: object
+                x-kubernetes-validations:
+                - rule: self.?members.orValue(3) >= oldSelf.?members.orValue(3)
+                  message: etcd members can be added, but not removed
+                - rule: self.?storage.?storageClassName.orValue('') in [oldSelf.?storage.?storageClassName.orValue('')]
+                  message: storage.storageClassName is immutable; for another class,
+                    create another DataStore and drain this one
               postgresql:
                 description: An existing PostgreSQL server, which may be a managed
                   service.
@@ -6122,6 +7290,10 @@ spec:
                 - storage
                 type: object
             type: object
+            x-kubernetes-validations:
+            - rule: has(self.managedEtcd) == has(oldSelf.managedEtcd)
+              message: managedEtcd cannot be added or removed; create a DataStore
+                with another name, and drain this one into it
           status:
             default:
               observedGeneration: 0
@@ -6178,6 +7350,12 @@ spec:
                 description: Number of tenants that use the datastore and so block
                   its deletion.
                 type: integer
+              volumes:
+                description: UIDs of the PersistentVolumeClaims of a managed etcd
+                  that are known to have its data.
+                items:
+                  type: string
+                type: array
               checkedAt:
                 description: Time at which the datastore was last checked.
                 format: date-time
@@ -6233,8 +7411,8 @@ spec:
       jsonPath: '.metadata.creationTimestamp'
     schema:
       openAPIV3Schema:
-        description: A one-time snapshot of a tenant's data. Deleting this object
-          does not delete the snapshot file.
+        description: A one-time snapshot of a tenant's data, or of a whole shared
+          etcd. Deleting this object does not delete the snapshot file.
         properties:
           metadata:
             properties:
@@ -6251,6 +7429,12 @@ spec:
                 maxLength: 40
                 pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
                 type: string
+              dataStore:
+                description: 'Instead of tenant: name of the DataStore to take a snapshot
+                  of with all its tenants.'
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
               recipient:
                 description: Public key (age recipient) with which snapshots are encrypted.
                   It is not a secret.
@@ -6258,10 +7442,11 @@ spec:
                 pattern: '^(?:age1[a-z0-9]+)$'
                 type: string
             required:
-            - tenant
             - recipient
             type: object
             x-kubernetes-validations:
+            - rule: has(self.tenant) != has(self.dataStore)
+              message: set either tenant or dataStore
             - rule: self == oldSelf
               message: 'spec is immutable: create a new object instead'
           apiVersion:
@@ -6365,6 +7550,12 @@ spec:
             properties:
               tenant:
                 description: Name of the TenantControlPlane, in the same namespace.
+                maxLength: 40
+                pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                type: string
+              dataStore:
+                description: 'Instead of tenant: name of the DataStore to restore
+                  with all its tenants. It must have managedEtcd.'
                 maxLength: 40
                 pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
                 type: string
@@ -6532,8 +7723,10 @@ spec:
                 set)'
               message: set exactly one of restore, rotate, upgrade and adopt
             - rule: 'has(self.tenantSelector) ? has(self.upgrade) && !has(self.tenant)
-                : has(self.tenant)'
+                : has(self.tenant) != has(self.dataStore)'
               message: set tenant, or for an upgrade either tenant or tenantSelector
+            - rule: '!has(self.dataStore) || self.?restore.?snapshot.hasValue()'
+              message: set dataStore only to restore a snapshot
             - rule: self == oldSelf
               message: 'spec is immutable: create a new object instead'
           apiVersion:
@@ -6643,7 +7836,16 @@ spec:
                 type: integer
               tenants:
                 description: Names of the tenants to take snapshots of. Defaults to
-                  all tenants in this namespace.
+                  all tenants in this namespace, unless dataStores is set.
+                items:
+                  maxLength: 40
+                  pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'
+                  type: string
+                type: array
+                x-kubernetes-list-type: set
+              dataStores:
+                description: Names of the DataStores to take snapshots of, each with
+                  all its tenants. They must be etcd.
                 items:
                   maxLength: 40
                   pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)$'

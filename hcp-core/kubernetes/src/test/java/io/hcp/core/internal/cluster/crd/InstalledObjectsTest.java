@@ -73,8 +73,10 @@ class InstalledObjectsTest {
                 .asString()
                 .contains("keep or raise dataStore.etcd.storage.size");
         assertThat(DataStoreSchema.DATA_STORE.immutableFields())
-                .as("neither ChangeRules nor DataStoreCrd keep a field of a DataStore")
-                .isEmpty();
+                .as("ManagedEtcdSpec and DataStoreCrd keep only this field of a DataStore")
+                .extracting(ImmutableField::path)
+                .containsExactly("spec.managedEtcd.storage.storageClassName");
+        assertThat(DataStoreCrd.schema().tree().toString()).contains("oldSelf.?storage.?storageClassName");
     }
 
     @Test
