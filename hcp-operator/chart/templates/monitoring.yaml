@@ -33,6 +33,8 @@ spec:
     - interval: 60s
       scrapeTimeout: 45s
       relabelings:
+        # A managed etcd belongs to no tenant.
+        - {action: drop, sourceLabels: [__meta_kubernetes_pod_label_hcp_io_tenant], regex: '.+\.datastore'}
         - action: keep
           sourceLabels: [__meta_kubernetes_pod_container_name]
           regex: kube-apiserver|kube-controller-manager|kube-scheduler|etcd|kine|konnectivity-server

@@ -77,6 +77,16 @@ class OperatedManagedEtcdTest {
     }
 
     @Test
+    void dataStore_refusedSpec_isStillRepaired() {
+        apply(Kind.DATA_STORE, "shared", Map.of("managedEtcd", Map.of("version", "3.9.0")));
+        loseVolume();
+
+        assertThat(object("StatefulSet shared--etcd").number("status", "readyReplicas")).isEqualTo(3);
+        assertThat(object("DataStore shared").conditionMessage(Condition.READY, "False"))
+                .hasValueSatisfying(message -> assertThat(message).contains("spec.managedEtcd.version"));
+    }
+
+    @Test
     void dataStore_memberCannotStart_saysSoAndStaysReady() {
         world.breakPods(pod -> pod.name().equals("shared--etcd-2"));
         cluster.advance(Duration.ofMinutes(3));
@@ -115,6 +125,7 @@ class OperatedManagedEtcdTest {
                 .filter(object -> object.kind().equals(Kind.SNAPSHOT))
                 .toList();
         assertThat(snapshots).singleElement().matches(snapshot -> snapshot.name().startsWith("shared.datastore-often-"));
+        assertThat(status(snapshots.get(0).id(), "tenantId")).isNotEmpty();
         write("later");
         cluster.namespace("tenants").putSecret("key", Map.of("identity", KEY.identity()));
         Map<String, Object> restore = Map.of(
@@ -126,6 +137,9 @@ class OperatedManagedEtcdTest {
         apply(Kind.OPERATION, "back", restore);
         assertThat(status("TenantOperation back", "phase")).isEqualTo("Done");
         assertThat(stored()).containsExactly("one");
+
+        apply(Kind.SNAPSHOT, "next", Map.of("dataStore", "shared", "recipient", KEY.recipient()));
+        assertThat(status("TenantSnapshot next", "tenantId")).isNotIn("", status(snapshots.get(0).id(), "tenantId"));
 
         write("two");
         world.destroy("TenantOperation back");

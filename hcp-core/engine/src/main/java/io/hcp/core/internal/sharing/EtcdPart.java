@@ -1,4 +1,6 @@
 package io.hcp.core.internal.sharing;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.core.internal.cluster.members.VolumeGrowth.Work;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
@@ -29,7 +31,7 @@ record EtcdPart(DataStores stores, DataStore store, String tenantId) implements 
      * The prefix of the keys that name the owner of each tenant's data. The prefix has no leading slash, so these keys
      * are outside every tenant's key range.
      */
-    private static final String OWNERS = "hcp.io/owner/";
+    static final String OWNERS = "hcp.io/owner/";
 
     @Override
     public KeySpace space() {
@@ -114,7 +116,12 @@ record EtcdPart(DataStores stores, DataStore store, String tenantId) implements 
 
     @Override
     public void note(String owner) {
-        long unused = with(etcd -> etcd.keys().put(List.of(new KeyValue(owner(), Octets.utf8(owner), 0))));
+        long unused = with(etcd -> note(etcd, tenantId, owner));
+    }
+
+    @CanIgnoreReturnValue
+    static long note(EtcdClient etcd, String tenantId, String owner) {
+        return etcd.keys().put(List.of(new KeyValue(Octets.utf8(OWNERS + tenantId), Octets.utf8(owner), 0)));
     }
 
     @Override

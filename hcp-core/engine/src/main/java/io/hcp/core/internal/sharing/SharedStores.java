@@ -1,4 +1,5 @@
 package io.hcp.core.internal.sharing;
+import io.hcp.api.model.ManagedEtcd;
 import io.hcp.api.DataStoreSnapshot;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 
@@ -94,8 +95,10 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
      */
     public Condition check(DataStore spec, boolean changed) {
         try {
-            SpecValidator.check(spec);
-            Optional<Condition> late = changed || spec.managedEtcd().isPresent() ? make(spec) : Optional.empty();
+            // A managed etcd is repaired even if its spec is refused, so it validates the spec itself.
+            boolean validatesItself = spec.managedEtcd().isPresent();
+            SpecValidator.check(validatesItself ? spec.withManagedEtcd(ManagedEtcd.builder().build()) : spec);
+            Optional<Condition> late = changed || validatesItself ? make(spec) : Optional.empty();
             Condition ready = new StoreCheck(stores, spec).ready();
             if (changed && ready.status() == Status.TRUE) {
                 requireData(spec);

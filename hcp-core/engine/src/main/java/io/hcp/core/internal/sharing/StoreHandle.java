@@ -1,4 +1,5 @@
 package io.hcp.core.internal.sharing;
+import java.util.Set;
 
 import io.hcp.api.Condition;
 import io.hcp.api.DataStoreShare;
@@ -104,9 +105,17 @@ record StoreHandle(DataStores stores, StoreUsers tenants, DataStore spec, Clock 
         requireEtcd("use PostgreSQL's backup tools, for example pg_basebackup with WAL archiving");
         try (EtcdClient etcd = stores.connect(spec)) {
             return spec.managedEtcd().isPresent()
-                    ? DatabaseCopy.writeKeys(etcd, endpoints(), spec.name(), clock.instant(), recipient, target)
+                    ? DatabaseCopy.writeKeys(etcd, endpoints(), spec.name(), this::completeTenants, clock.instant(), recipient, target)
                     : DatabaseCopy.write(etcd, endpoints(), spec.name(), clock.instant(), recipient, target);
         }
+    }
+
+    /** Omits a tenant that is being restored. One that is moving in does not use this datastore yet. */
+    private Set<String> completeTenants() {
+        return tenants.of(spec.name()).stream()
+                .filter(tenant -> tenant.restoring().isEmpty())
+                .flatMap(tenant -> tenant.spec().tenantId().stream())
+                .collect(Collectors.toSet());
     }
 
     private List<URI> endpoints() {

@@ -1,4 +1,14 @@
 package io.hcp.core.internal.sharing;
+import io.hcp.api.etcd.KeyRange;
+import java.util.Set;
+import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.EtcdQuota;
+import io.hcp.core.internal.datastore.EtcdSpace;
+import java.util.Optional;
+import io.hcp.core.internal.datastore.KeyRemoval;
+import io.hcp.api.model.ManagedEtcd;
+import java.util.concurrent.atomic.LongAdder;
+import io.hcp.api.model.Quantity;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.DataStoreSnapshot;
@@ -25,7 +35,10 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
                     "datastore \"" + store.name() + "\" is not a managed etcd",
                     "restore an existing etcd with DataStoreFile.restore, and PostgreSQL with its own tools");
         }
-        DataStoreSnapshot about = DatabaseCopy.readKeys(snapshot, batch -> {});
+        LongAdder bytes = new LongAdder();
+        DatabaseCopy.Keys content = DatabaseCopy.readKeys(
+                snapshot, batch -> batch.forEach(entry -> bytes.add((long) entry.key().size() + entry.value().size())));
+        DataStoreSnapshot about = content.about();
         if (!about.dataStore().equals(store.name())) {
             throw new InvalidSpecException(Problem.of(
                     "SnapshotOfOtherDataStore",
@@ -33,23 +46,42 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
                     store.name(),
                     "use a snapshot of this datastore: " + snapshot + " is one of \"" + about.dataStore() + "\""));
         }
+        requireRoom(store.managedEtcd().get(), bytes.sum());
+        String place = stores.place();
         snapshot.confirm().run();
         stores.replaceData(store, id, etcd -> {
             DatabaseCopy.readKeys(snapshot, etcd.keys()::put);
-            admitTenants(store, etcd);
+            admitTenants(store, etcd, content.tenants(), place);
         });
         return about;
     }
 
+    private static void requireRoom(ManagedEtcd etcd, long bytes) {
+        Quantity quota = EtcdQuota.of(etcd.profile());
+        if (bytes > EtcdSpace.NEARLY * quota.bytes()) {
+            throw new InvalidSpecException(Problem.of(
+                    "QuotaTooSmall",
+                    "spec.managedEtcd.quotaBackendBytes",
+                    quota,
+                    "raise it to at least %dMi, which is twice the data in the snapshot".formatted((bytes >> 19) + 1)));
+        }
+    }
+
     /**
-     * Lets in the tenants that have data. One that came after the snapshot stays out, because its API servers would
-     * otherwise serve an empty cluster, and its nodes would remove their pods.
+     * Lets in the tenants whose data in the snapshot is complete. Other existing tenants lose their keys, which are partial
+     * or outdated, and stay out: the nodes of a tenant that served an empty cluster would remove their pods. The keys of
+     * tenants that do not exist are kept without an owner, because they may be created again.
      */
-    private void admitTenants(DataStore store, EtcdClient etcd) {
-        users.of(store.name()).stream()
-                .flatMap(tenant -> tenant.spec().tenantId().stream())
-                .map(id -> new EtcdTenancy(etcd, id))
-                .filter(tenancy -> !etcd.keys().names(tenancy.keys(), 1).isEmpty())
-                .forEach(EtcdTenancy::ensure);
+    private void admitTenants(DataStore store, EtcdClient etcd, Set<String> complete, String place) {
+        long unused = etcd.keys().delete(KeyRange.below(EtcdPart.OWNERS));
+        users.tenants().get().map(TenantRecord::spec).forEach(tenant -> tenant.tenantId().ifPresent(id -> {
+            EtcdTenancy tenancy = new EtcdTenancy(etcd, id);
+            if (!complete.contains(id) || !tenant.dataStore().name().equals(Optional.of(store.name()))) {
+                KeyRemoval.removeAll(etcd.keys(), tenancy.keys());
+            } else if (!etcd.keys().names(tenancy.keys(), 1).isEmpty()) {
+                EtcdPart.note(etcd, id, new PartOwner(place, tenant.name()).toString());
+                tenancy.ensure();
+            }
+        }));
     }
 }

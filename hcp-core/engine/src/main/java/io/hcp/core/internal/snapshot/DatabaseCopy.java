@@ -1,4 +1,7 @@
 package io.hcp.core.internal.snapshot;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.KeyPage;
 import java.util.function.Consumer;
@@ -111,15 +114,21 @@ public final class DatabaseCopy {
         return about;
     }
 
-    /** Like {@link #write}, for a managed etcd. */
+    /**
+     * Like {@link #write}, for a managed etcd.
+     *
+     * @param complete returns the IDs of the tenants whose data in this etcd is complete and current
+     */
     public static DataStoreSnapshot writeKeys(
-            EtcdClient etcd, List<URI> endpoints, String name, Instant now, String recipient, OutputStream target)
+            EtcdClient etcd, List<URI> endpoints, String name, Supplier<Set<String>> complete, Instant now, String recipient, OutputStream target)
             throws IOException {
+        Set<String> tenants = new TreeSet<>(complete.get());
         KeyPage first = etcd.keys().read(KeyRange.all(), EtcdKeys.LATEST, KeyExport.PAGE);
+        tenants.retainAll(complete.get());
         String version = source(etcd, endpoints, first.revision()).status().version();
         DataStoreSnapshot about = new DataStoreSnapshot(name, version, now, first.revision());
         try (ZipOutputStream archive = begin(about, KEYS, recipient, target)) {
-            StoreKeys.write(etcd.keys(), first, archive);
+            StoreKeys.write(etcd.keys(), first, tenants, archive);
         }
         return about;
     }
@@ -173,14 +182,19 @@ public final class DatabaseCopy {
 
     /** Like {@link #read}, for the backup of a managed etcd. Passes the keys on in batches that fit a transaction. */
     @CanIgnoreReturnValue
-    public static DataStoreSnapshot readKeys(SnapshotSource source, Consumer<List<KeyValue>> batches) {
-        return open(source, (entry, content) -> {
+    public static Keys readKeys(SnapshotSource source, Consumer<List<KeyValue>> batches) {
+        Set<String> tenants = new TreeSet<>();
+        DataStoreSnapshot about = open(source, (entry, content) -> {
             if (entry.equals(DATABASE)) {
                 throw otherKind(source, "an existing", "restore it with DataStoreFile.restore, and start that etcd yourself");
             }
-            StoreKeys.read(content, batches);
+            tenants.addAll(StoreKeys.read(content, batches));
         });
+        return new Keys(about, tenants);
     }
+
+    /** The metadata of a managed etcd's backup, and the IDs of the tenants whose data in it is complete. */
+    public record Keys(DataStoreSnapshot about, Set<String> tenants) {}
 
     /** Reads a whole backup of either kind. */
     public static DataStoreSnapshot verify(SnapshotSource source) {

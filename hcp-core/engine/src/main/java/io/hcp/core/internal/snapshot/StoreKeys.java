@@ -1,4 +1,7 @@
 package io.hcp.core.internal.snapshot;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.TreeSet;
+import java.util.Set;
 import java.io.InputStream;
 import io.hcp.api.etcd.KeyPage;
 import io.hcp.core.internal.datastore.KeyPages;
@@ -17,7 +20,7 @@ import java.io.DataOutputStream;
 import java.io.DataInputStream;
 
 /**
- * Copies all keys of an etcd to a stream, and back. Each key is written as its length, its bytes, the length of its value
+ * Copies all keys of an etcd to a stream, and back. The stream starts with the number and the IDs of the tenants whose data is complete. Each key is written as its length, its bytes, the length of its value
  * and the value. A length of 0 ends the list. Keys with an etcd lease, which are events, are left out.
  */
 final class StoreKeys {
@@ -27,8 +30,12 @@ final class StoreKeys {
     private StoreKeys() {}
 
     /** Writes the keys as they were at the revision of {@code first}, which is the first page of all keys. */
-    static void write(EtcdKeys keys, KeyPage first, OutputStream target) throws IOException {
+    static void write(EtcdKeys keys, KeyPage first, Set<String> tenants, OutputStream target) throws IOException {
         DataOutputStream out = new DataOutputStream(new BufferedOutputStream(target));
+        out.writeInt(tenants.size());
+        for (String id : tenants) {
+            out.writeUTF(id);
+        }
         write(first.entries(), out);
         KeyPages pages = new KeyPages(keys, KeyRange.all(), first, first.revision());
         while (pages.hasNext()) {
@@ -49,9 +56,14 @@ final class StoreKeys {
         }
     }
 
-    /** Reads the keys in batches that each fit into one transaction. */
-    static void read(InputStream source, Consumer<List<KeyValue>> batches) throws IOException {
+    /** Reads the keys in batches that each fit into one transaction. Returns the IDs of the tenants. */
+    @CanIgnoreReturnValue
+    static Set<String> read(InputStream source, Consumer<List<KeyValue>> batches) throws IOException {
         DataInputStream in = new DataInputStream(source);
+        Set<String> tenants = new TreeSet<>();
+        for (int left = in.readInt(); left > 0; left--) {
+            tenants.add(in.readUTF());
+        }
         List<KeyValue> batch = new ArrayList<>();
         long bytes = 0;
         for (Octets key = part(in); key.size() > 0; key = part(in)) {
@@ -68,6 +80,7 @@ final class StoreKeys {
         if (!batch.isEmpty()) {
             batches.accept(batch);
         }
+        return tenants;
     }
 
     private static Octets part(DataInputStream in) throws IOException {

@@ -50,7 +50,7 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
 
     /** Returns the Kubernetes release whose catalog describes the flags of this etcd version. */
     public Release release() {
-        return supported().orElseThrow();
+        return supported().or(() -> releases().findFirst()).orElseThrow();
     }
 
     private Optional<Release> supported() {

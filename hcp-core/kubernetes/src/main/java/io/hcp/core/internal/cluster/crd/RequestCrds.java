@@ -45,7 +45,7 @@ final class RequestCrds {
                 "digest",
                 TEXT.withDescription("SHA-256 digest of the file. A file with a different digest is not restored."));
         status.put("takenAt", moment("Time at which the snapshot was taken."));
-        status.put("tenantId", TEXT.withDescription("ID of the tenant."));
+        status.put("tenantId", TEXT.withDescription("ID of the tenant. For a managed etcd, an ID that changes when it starts on new volumes."));
         status.put("version", TEXT.withDescription("Kubernetes version of the tenant when the snapshot was taken."));
         status.put("objects", count("Number of objects in the snapshot."));
         status.put("bytes", count("Total size of the objects in bytes, before compression and encryption."));

@@ -193,6 +193,11 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
         return databases().etcds().restores(name);
     }
 
+    /** Returns an ID that changes whenever a managed etcd starts on new volumes, or else an empty string. */
+    public String dataId(String name) {
+        return databases().etcds().dataId(name);
+    }
+
     private StoreObjects objects() {
         return new StoreObjects(cluster);
     }

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.operation;
+import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 
 import io.hcp.api.Operation;
 import io.hcp.api.TenantSnapshot;
@@ -150,9 +151,11 @@ record RequestedWork(
         requirePresent(request);
         String recipient = request.asked("recipient").orElse("");
         if (request.dataStore().isPresent()) {
+            // A schedule counts the snapshots of each ID separately, so those of an empty etcd replace none with data.
+            String id = new ClusterDataStores(cluster, time).dataId(request.dataStore().get());
             RequestHandler.WrittenStore store =
                     requestHandler.snapshotDataStore(request.dataStore().get(), recipient);
-            return Map.of("file", store.file(), "digest", store.digest(), "takenAt", store.snapshot().takenAt().toString());
+            return Map.of("tenantId", id, "file", store.file(), "digest", store.digest(), "takenAt", store.snapshot().takenAt().toString());
         }
         Written written = requestHandler.snapshot(
                 request.tenant(), recipient);

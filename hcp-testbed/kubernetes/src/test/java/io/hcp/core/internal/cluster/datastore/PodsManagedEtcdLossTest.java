@@ -1,4 +1,9 @@
 package io.hcp.core.internal.cluster.datastore;
+import java.util.stream.Stream;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.model.DataStoreProfile;
+import java.time.Duration;
+import io.hcp.testbed.cluster.MaintainedPods;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -97,6 +102,69 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
     }
 
     @Test
+    @Tag("remedy")
+    void apply_discardedByMistake_deletesNoData() {
+        begin(1);
+        annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Discarded");
+
+        assertThatThrownBy(() -> apply(store(1))).hasMessageContaining("hcp.io/etcd-phase=Serving");
+        annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Serving");
+
+        assertSettled(store(1));
+        assertThat(stored(ACME)).containsExactly("one");
+    }
+
+    @Test
+    @Tag("remedy")
+    void apply_casAndVolumesLost_waitsForARestore(@TempDir Path directory) {
+        begin(1);
+        DataStoreFile snapshot = snapshot(directory);
+        Stream.of("StatefulSet shared--etcd", "PersistentVolumeClaim data-shared--etcd-0", "Secret shared--etcd-ca")
+                .forEach(world::destroy);
+        world.time().advance(Duration.ofMinutes(1));
+
+        assertThatThrownBy(() -> apply(store(1))).hasMessageContaining("restore a snapshot of the datastore");
+        assertThat(members()).isEmpty();
+
+        with(hcp -> hcp.sharedDataStores().restore("shared", snapshot));
+        create(ACME);
+        assertThat(stored(ACME)).containsExactly("one");
+    }
+
+    @Test
+    void restore_oneMemberCannotStart_servesWithTheOthers(@TempDir Path directory) {
+        begin(3);
+        DataStoreFile snapshot = snapshot(directory);
+        world.breakPods(pod -> pod.name().equals("shared--etcd-2"));
+
+        with(hcp -> hcp.sharedDataStores().restore("shared", snapshot));
+        with(hcp -> assertThat(hcp.plan(ACME).steps()).isEmpty());
+
+        world.breakPods(pod -> false);
+        apply(store(3));
+        assertSettled(store(3));
+        assertThat(stored(ACME)).containsExactly("one");
+    }
+
+    @Test
+    void restore_tenantsHaveMovedSince_keepsNoOutdatedOrPartialCopy(@TempDir Path directory) {
+        begin(1);
+        TenantControlPlane own = MaintainedPods.tenant("globe").withTenantId(GLOBE.tenantId());
+        create(own);
+        write(GLOBE, "half of a move");
+        DataStoreFile snapshot = snapshot(directory);
+        with(hcp -> hcp.sharedDataStores().restore("shared", snapshot));
+        create(own.withDataStore(own.dataStore().movedTo("shared")));
+        create(ACME.withDataStore(ACME.dataStore().movedTo(DataStoreProfile.DEDICATED_ETCD)));
+
+        with(hcp -> hcp.sharedDataStores().restore("shared", snapshot));
+
+        assertThat(stored(ACME)).isEmpty();
+        assertThat(stored(GLOBE)).isEmpty();
+        assertThat(etcd().users()).containsOnlyKeys("root");
+    }
+
+    @Test
     void apply_caOfTheMembersLost_changesNothing() {
         begin(1);
         world.destroy("Secret shared--etcd-ca");
@@ -177,7 +245,7 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
             try {
                 apply(store(1));
             } catch (HcpException e) {
-                assertThat(e.remedy()).isEqualTo("restore a snapshot of the datastore again");
+                assertThat(e.remedy()).startsWith("restore a snapshot of the datastore again");
                 with(hcp -> hcp.sharedDataStores().restore("shared", snapshot));
             }
             assertSettled(store(1));

@@ -1,4 +1,7 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import java.util.Optional;
+import java.time.Duration;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import io.hcp.core.internal.cluster.members.MemberConnections;
 import io.hcp.core.internal.datastore.EtcdFounding;
@@ -25,6 +28,8 @@ import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
  * their normal template. After an interruption, all of this is repeated.
  */
 record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections connections, Clock clock) {
+    private static final Duration STRAGGLERS = Duration.ofMinutes(2);
+
     /** Starts etcd, enables authentication, lets {@code fill} write to it, and then records that it has data.
      *
      * @param done is recorded in the same write
@@ -34,17 +39,26 @@ record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections c
         context.replaceVolumes(List.of());
         EtcdObjects closed = context.rendered().closed();
         context.apply(closed.seed());
-        ClusterObject seeded = Models.tree(closed.seeded(EtcdFounding.firstRevision(clock.instant())));
+        long first = EtcdFounding.firstRevision(clock.instant());
+        ClusterObject seeded = Models.tree(closed.seeded(first));
         context.apply(seeded);
-        watch.awaitEtcd(seeded, StatefulSetView::isReady, watch.deadline());
+        awaitMembers(watch, seeded);
         connections.holding(context.lease()).withAllMembers((etcd, endpoints) -> {
             EtcdFounding.enableAuthentication(etcd.auth());
             fill.accept(etcd);
             return true;
         });
-        context.recordVolumes();
-        context.record(state -> done.apply(state).with(EtcdState.Phase.SERVING)
-                .withVersion(context.rendered().spec().version()));
+        Set<String> ready = context.workloads().readyClaims();
+        context.replaceVolumes(context.workloads().claims().stream().filter(claim -> ready.contains(claim.name())).toList());
+        context.record(state -> done.apply(state).withDataId(String.valueOf(first)).serving(context.rendered().spec()));
+    }
+
+    /** Waits for a quorum, and briefly for the other members. A restore must not fail because a node is lost. */
+    static void awaitMembers(WorkloadWatch watch, ClusterObject statefulSet) {
+        watch.awaitEtcd(statefulSet, StatefulSetView::hasQuorum, watch.deadline());
+        Optional<ClusterObject> unused = watch.cluster()
+                .objects()
+                .await(Kind.STATEFUL_SET, statefulSet.name(), Optional.empty(), STRAGGLERS, set -> set.map(StatefulSetView::new).filter(StatefulSetView::isReady).isPresent());
     }
 
     /** Deletes the members and their volumes, and waits until they are gone. */

@@ -1,4 +1,8 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import io.hcp.core.internal.spec.ManagedEtcdSpec;
+import io.hcp.core.internal.spec.form.Documents;
+import io.hcp.api.model.DataStore;
+import io.hcp.core.internal.spec.form.DataStoreSchema;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.Optional;
@@ -17,6 +21,8 @@ record EtcdState(ClusterObject secret) {
     private static final String VERSION = "hcp.io/etcd-version";
     private static final String REVISION = "hcp.io/render-revision";
 
+    private static final String DATA_ID = "hcp.io/etcd-data-id";
+    private static final String SPEC = "hcp.io/etcd-spec";
     private static final String RESTORES = "hcp.io/restores";
     private static final int KEPT_RESTORES = 50;
 
@@ -24,7 +30,9 @@ record EtcdState(ClusterObject secret) {
     enum Phase {
         CREATING("Creating"),
         RESTORING("Restoring"),
-        /** Set by the user, to give up the data. */
+        /** The DataStore has tenants, but its etcd and CAs were gone. */
+        LOST("Lost"),
+        /** Set by the user, to give up lost data. */
         DISCARDED("Discarded"),
         SERVING("Serving");
 
@@ -66,10 +74,6 @@ record EtcdState(ClusterObject secret) {
                 .withAnnotation(REVISION, String.valueOf(revision())));
     }
 
-    EtcdState withVersion(String version) {
-        return new EtcdState(secret.withAnnotation(VERSION, version));
-    }
-
     /** Returns the IDs of the latest restores that have finished, the newest first. */
     List<String> restores() {
         return secret.annotation(RESTORES).map(ids -> List.of(ids.split(",", -1))).orElse(List.of());
@@ -80,5 +84,30 @@ record EtcdState(ClusterObject secret) {
                 .limit(KEPT_RESTORES)
                 .collect(Collectors.joining(","));
         return new EtcdState(secret.withAnnotation(RESTORES, ids));
+    }
+
+    /** Returns an ID that changes whenever etcd starts on new volumes. */
+    String dataId() {
+        return secret.annotation(DATA_ID).orElse("");
+    }
+
+    EtcdState withDataId(String id) {
+        return new EtcdState(secret.withAnnotation(DATA_ID, id));
+    }
+
+    /** Returns the last spec that all members have run. */
+    Optional<ManagedEtcdSpec> applied() {
+        return secret.annotation(SPEC)
+                .map(text -> Documents.read(DataStoreSchema.DATA_STORE, text))
+                .flatMap(ManagedEtcdSpec::of);
+    }
+
+    /** Records that etcd serves with this spec. */
+    EtcdState serving(ManagedEtcdSpec spec) {
+        DataStore store = DataStore.builder().name(spec.store()).managedEtcd(spec.etcd()).build();
+        return new EtcdState(with(Phase.SERVING)
+                .secret()
+                .withAnnotation(VERSION, spec.version())
+                .withAnnotation(SPEC, Documents.toYaml(DataStoreSchema.DATA_STORE, store)));
     }
 }

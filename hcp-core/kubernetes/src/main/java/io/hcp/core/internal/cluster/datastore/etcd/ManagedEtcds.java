@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import io.hcp.api.error.InvalidSpecException;
 import java.util.stream.Stream;
 import io.hcp.core.internal.cluster.view.ClaimView;
 import java.util.function.UnaryOperator;
@@ -48,42 +49,54 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
     private static final List<Kind> SUPPORTING =
             List.of(Kind.SECRET, Kind.SERVICE_ACCOUNT, Kind.SERVICE, Kind.DISRUPTION_BUDGET, Kind.NETWORK_POLICY);
 
-    /** The collaborators of one run. */
-    private record Run(EtcdState state, EmptyStore empty, StoreEtcdSteps steps) {}
+    /**
+     * The collaborators of one run.
+     *
+     * @param refusal why the run uses the last applied spec instead of the stored one
+     */
+    private record Run(EtcdState.Phase phase, EmptyStore empty, StoreEtcdSteps steps, Optional<InvalidSpecException> refusal) {}
 
-    /** Brings etcd to the spec, and waits until each change is finished. */
+    /** Brings etcd to the spec, and waits for each change. If the spec is refused, it repairs etcd before it throws. */
     public void make(Lease lease, DataStore spec, boolean hasTenants) {
-        Run run = prepare(lease, spec);
-        EtcdState.Phase phase = phase(run.state(), workloads(spec.name()), hasTenants);
-        if (phase == EtcdState.Phase.RESTORING) {
-            throw new HcpException(
-                    ErrorKind.BLOCKED,
-                    "the restore of datastore \"%s\" has not finished".formatted(spec.name()),
-                    "restore a snapshot of the datastore again");
-        }
-        if (phase != EtcdState.Phase.SERVING) {
+        Run run = prepare(lease, spec, hasTenants);
+        if (run.steps().observe().startsEmpty(run.phase(), hasTenants)) {
             run.empty().start(etcd -> {}, UnaryOperator.identity());
         }
         run.steps().converge();
+        if (run.refusal().isPresent()) {
+            throw run.refusal().get();
+        }
     }
 
     /** Replaces etcd with a new one, and lets {@code fill} write to it before tenants can connect. */
     public void replaceData(Lease lease, DataStore spec, String id, Consumer<EtcdClient> fill) {
-        Run run = prepare(lease, spec);
+        Run run = prepare(lease, spec, true);
         run.steps().context().record(state -> state.with(EtcdState.Phase.RESTORING));
         run.empty().start(fill, state -> state.restoredBy(id));
         run.steps().converge();
     }
 
     /** Applies all objects except the StatefulSet, so that certificates are renewed even if nothing else can be done. */
-    private Run prepare(Lease lease, DataStore spec) {
+    private Run prepare(Lease lease, DataStore spec, boolean hasTenants) {
         TenantWorkloads workloads = workloads(spec.name());
         StoreStatus status = new StoreStatus(cluster.objects(), time, lease, spec.name());
         Clock clock = new IssuingClock(cluster, time).require();
         StoreAuthorities authorities = StoreAuthorities.ensure(
-                cluster.objects(), lease, status.read(), !workloads.claims().isEmpty(), clock);
+                cluster.objects(),
+                lease,
+                status.read(),
+                !workloads.claims().isEmpty(),
+                hasTenants ? EtcdState.Phase.LOST : EtcdState.Phase.CREATING,
+                clock);
         EtcdState state = new EtcdState(authorities.members());
-        ManagedEtcdSpec resolved = resolve(spec, state, workloads);
+        ManagedEtcdSpec resolved;
+        Optional<InvalidSpecException> refusal = Optional.empty();
+        try {
+            resolved = resolve(spec, state, workloads);
+        } catch (InvalidSpecException e) {
+            resolved = state.applied().orElseThrow(() -> e);
+            refusal = Optional.of(e);
+        }
         var context = new StoreMembers(
                 workloads,
                 status,
@@ -91,29 +104,22 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
                 new StoreMembers.Applied());
         context.applySupporting(new MemberCertificates(
                 authorities.ofMembers(), resolved.leafValidity(), clock));
-        var diagnostics = new PodDiagnostics(workloads, cluster.objects());
-        var watch = new WorkloadWatch(cluster, time, context.applied(), status, diagnostics);
-        MemberConnections connections = connections(spec, endpoints -> access.asAdministrator(spec, endpoints));
-        var roll = new EtcdRoll(time, workloads, status, watch, connections);
-        var waits = new MemberWait(cluster, time, workloads, status, diagnostics);
-        return new Run(
-                state,
-                new EmptyStore(context, watch, connections, clock),
-                new StoreEtcdSteps(
-                        context,
-                        connections,
-                        roll,
-                        new MemberJoin(workloads.names(), workloads, connections, roll, waits),
-                        new QuorumRecovery(workloads, roll, waits)));
+        StoreEtcdSteps steps = steps(context, connections(spec, endpoints -> access.asAdministrator(spec, endpoints)));
+        return new Run(state.phase(), new EmptyStore(context, steps.roll().watch(), steps.connections(), clock), steps, refusal);
     }
 
-    /** Returns the phase. A backup may bring back the Secret of an unfinished creation, which must not cost any data. */
-    private static EtcdState.Phase phase(EtcdState state, TenantWorkloads workloads, boolean hasTenants) {
-        boolean hasServed = state.phase() == EtcdState.Phase.CREATING
-                && hasTenants
-                && !workloads.claims().isEmpty()
-                && workloads.etcd().filter(set -> new ObservedMembers(set).isSeeded()).isEmpty();
-        return hasServed ? EtcdState.Phase.SERVING : state.phase();
+    private StoreEtcdSteps steps(StoreMembers context, MemberConnections connections) {
+        TenantWorkloads workloads = context.workloads();
+        var diagnostics = new PodDiagnostics(workloads, cluster.objects());
+        var watch = new WorkloadWatch(cluster, time, context.applied(), context.status(), diagnostics);
+        var roll = new EtcdRoll(time, workloads, context.status(), watch, connections);
+        var waits = new MemberWait(cluster, time, workloads, context.status(), diagnostics);
+        return new StoreEtcdSteps(
+                context,
+                connections,
+                roll,
+                new MemberJoin(workloads.names(), workloads, connections, roll, waits),
+                new QuorumRecovery(workloads, roll, waits));
     }
 
     /**
@@ -122,9 +128,7 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
      * @throws InvalidSpecException with all problems
      */
     public void requireApplicable(DataStore spec) {
-        cluster.objects()
-                .get(Kind.SECRET, StoreServer.membersAuthority(spec.name()))
-                .ifPresent(secret -> resolve(spec, new EtcdState(secret), workloads(spec.name())));
+        state(spec.name()).ifPresent(state -> resolve(spec, state, workloads(spec.name())));
     }
 
     /** Completes the spec with what the existing etcd runs, and throws if that etcd cannot change to it. */
@@ -177,10 +181,16 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
 
     /** Returns the IDs of the latest restores that have finished. */
     public List<String> restores(String store) {
-        return cluster.objects()
-                .get(Kind.SECRET, StoreServer.membersAuthority(store))
-                .map(secret -> new EtcdState(secret).restores())
-                .orElse(List.of());
+        return state(store).map(EtcdState::restores).orElse(List.of());
+    }
+
+    /** Returns an ID that changes whenever etcd starts on new volumes; an empty string if there is no such etcd. */
+    public String dataId(String store) {
+        return state(store).map(EtcdState::dataId).orElse("");
+    }
+
+    private Optional<EtcdState> state(String store) {
+        return cluster.objects().get(Kind.SECRET, StoreServer.membersAuthority(store)).map(EtcdState::new);
     }
 
     /** Deletes etcd with its volumes and CAs. */

@@ -1,4 +1,6 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
 import java.util.Optional;
 import io.hcp.pki.Credential;
 import io.hcp.api.error.HcpException;
@@ -18,13 +20,16 @@ import java.util.stream.Stream;
 
 /** The two CAs of a DataStore's etcd. One signs for the members and the administrator, and the other for tenants. */
 record StoreAuthorities(ClusterObject members, ClusterObject signer) {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreAuthorities.class);
+
     /**
      * Reads the CAs, and creates those that are missing.
      *
      * @param hasVolumes whether etcd exists, whose members would not trust a new CA
+     * @param first the phase to record with a new CA
      */
     static StoreAuthorities ensure(
-            ClusterObjects objects, Lease lease, ClusterObject store, boolean hasVolumes, Clock clock) {
+            ClusterObjects objects, Lease lease, ClusterObject store, boolean hasVolumes, EtcdState.Phase first, Clock clock) {
         Function<String, ClusterObject> fresh =
                 name -> SharedEtcdObjects.authority(store, name, MemberCertificates.newAuthority(name, clock));
         String name = StoreServer.membersAuthority(store.name());
@@ -38,11 +43,16 @@ record StoreAuthorities(ClusterObject members, ClusterObject signer) {
             }
             return objects.create(
                     lease,
-                    new EtcdState(fresh.apply(name)).with(EtcdState.Phase.CREATING).secret());
+                    new EtcdState(fresh.apply(name)).with(first).secret());
         });
         String signer = StoreServer.tenantsAuthority(store.name());
         return new StoreAuthorities(
-                members, find(objects, signer).orElseGet(() -> objects.create(lease, fresh.apply(signer))));
+                members, find(objects, signer).orElseGet(() -> {
+            if (hasVolumes) {
+                LOG.warn("Secret {} was missing and is replaced; each tenant of the datastore needs a reconcile", signer);
+            }
+            return objects.create(lease, fresh.apply(signer));
+        }));
     }
 
     private static Optional<ClusterObject> find(ClusterObjects objects, String name) {

@@ -41,19 +41,71 @@ record StoreEtcdPlanner(TenantNames names, Optional<ObservedMembers> members, Vo
         return members.get().areFewerThan(desired) ? Change.ADD : Change.UPDATE;
     }
 
+    /**
+     * Returns whether to start an empty etcd, which deletes the volumes. Throws if the user has to act first. A backup may
+     * bring back an older phase, so the phase alone never costs the data of tenants.
+     */
+    boolean startsEmpty(EtcdState.Phase phase, boolean hasTenants) {
+        boolean hasNoData = volumes.isEmpty()
+                || volumes.areAllReplaced()
+                || (volumes.recorded().isEmpty() && members.filter(ObservedMembers::isSeeded).isPresent());
+        return switch (phase) {
+            case SERVING -> false;
+            case CREATING -> !hasTenants;
+            case LOST -> {
+                if (hasTenants) {
+                    throw allLost();
+                }
+                yield true;
+            }
+            case RESTORING ->
+                throw new HcpException(
+                        ErrorKind.BLOCKED,
+                        "the restore of datastore \"%s\" has not finished".formatted(store()),
+                        "restore a snapshot of the datastore again; or, only if the restore did finish and a backup has brought back this state: "
+                                + annotate(EtcdState.Phase.SERVING));
+            case DISCARDED -> {
+                if (!hasNoData) {
+                    throw new HcpException(
+                            ErrorKind.BLOCKED,
+                            "datastore \"%s\" is marked as discarded, but its volumes may have data".formatted(store()),
+                            "to give up that data, delete its StatefulSet and PersistentVolumeClaims; to keep it: "
+                                    + annotate(EtcdState.Phase.SERVING));
+                }
+                yield true;
+            }
+        };
+    }
+
+    private String store() {
+        return names.dataStore().orElseThrow();
+    }
+
+    private String annotate(EtcdState.Phase phase) {
+        return "kubectl annotate --overwrite secret %s %s=%s"
+                .formatted(StoreServer.membersAuthority(store()), EtcdState.PHASE, phase);
+    }
+
+    private HcpException allLost() {
+        String adopt = volumes.isEmpty()
+                ? ""
+                : "if a backup has restored the volumes with their data, run kubectl patch " + names.resource()
+                        + " --subresource=status --type=merge -p '{\"status\":{\"volumes\":null}}'. Otherwise ";
+        return new HcpException(
+                ErrorKind.BLOCKED,
+                "all volumes of datastore \"%s\" are lost or were replaced".formatted(store()),
+                adopt + "restore a snapshot of the datastore; or start an empty etcd, and restore each tenant: "
+                        + annotate(EtcdState.Phase.DISCARDED));
+    }
+
     private void requireData() {
-        String store = names.dataStore().orElseThrow();
         if (volumes.isEmpty() || volumes.areAllReplaced()) {
-            throw new HcpException(
-                    ErrorKind.BLOCKED,
-                    "all volumes of datastore \"%s\" are lost".formatted(store),
-                    "restore a snapshot of the datastore; or start an empty etcd, and restore each tenant: kubectl annotate --overwrite secret %s %s=%s"
-                            .formatted(StoreServer.membersAuthority(store), EtcdState.PHASE, EtcdState.Phase.DISCARDED));
+            throw allLost();
         }
         if (volumes.lackQuorum()) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
-                    "too few members of datastore \"%s\" have their volumes for a quorum".formatted(store),
+                    "too few members of datastore \"%s\" have their volumes for a quorum".formatted(store()),
                     "restore a snapshot of the datastore; or continue with the data of one member, which may lack the last writes: kubectl annotate %s %s=%s"
                             .formatted(names.resource(), TenantResource.RECOVER_FROM, volumes.preexisting().get(0)));
         }

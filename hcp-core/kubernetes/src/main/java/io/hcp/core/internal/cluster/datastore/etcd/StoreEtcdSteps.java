@@ -1,4 +1,7 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
+import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
+import java.util.List;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.api.error.HcpException;
@@ -32,6 +35,7 @@ record StoreEtcdSteps(
 
     /** Makes the change that is due, and then brings all members to the spec. */
     void converge() {
+        openToTenants();
         StoreEtcdPlanner planner = observe();
         StoreEtcdPlanner.Change change = planner.next();
         String done =
@@ -47,13 +51,26 @@ record StoreEtcdSteps(
         update();
     }
 
+    /** Replaces the pods that have started a new etcd. No tenant can use them, so they all restart at once. */
+    private void openToTenants() {
+        List<PodView> closed = context.workloads().members().stream().filter(ObservedMembers::isSeeded).toList();
+        if (!closed.isEmpty()) {
+            ClusterObject statefulSet = context.statefulSet();
+            context.apply(statefulSet);
+            roll.watch().awaitEtcd(statefulSet, StatefulSetView::isObserved, roll.watch().deadline());
+            closed.forEach(pod -> roll.deletePod(context.lease(), pod));
+            closed.forEach(pod -> context.workloads().objects().awaitEnd(pod.object(), WorkloadWatch.LIMIT));
+            EmptyStore.awaitMembers(roll.watch(), statefulSet);
+        }
+    }
+
     private void report(String done) {
         if (!done.isEmpty()) {
             LOG.info("datastore {}: {}", context.status().store(), done);
         }
     }
 
-    private StoreEtcdPlanner observe() {
+    StoreEtcdPlanner observe() {
         TenantWorkloads workloads = context.workloads();
         ClusterObject store = context.status().read();
         return new StoreEtcdPlanner(
@@ -108,7 +125,7 @@ record StoreEtcdSteps(
         context.apply(statefulSet);
         roll.run(context.lease(), statefulSet).ifPresent(this::report);
         context.recordVolumes();
-        context.record(state -> state.with(EtcdState.Phase.SERVING).withVersion(context.rendered().spec().version()));
+        context.record(state -> state.serving(context.rendered().spec()));
         ClusterObject seed = Models.tree(context.rendered().closed().seed());
         ClusterObjects objects = context.workloads().objects();
         objects.get(Kind.SECRET, seed.name()).ifPresent(found -> objects.delete(context.lease(), found));
