@@ -1,8 +1,9 @@
 package io.hcp.api.model;
-import java.util.function.Consumer;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /**

@@ -1,15 +1,15 @@
 package io.hcp.core;
-import io.hcp.api.SharedDataStore;
-import io.hcp.api.DataStoreSnapshot;
-import io.hcp.core.internal.snapshotstore.SnapshotName;
-import java.nio.file.Path;
 
 import io.hcp.api.ControlPlane;
+import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.Operation;
+import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.gateway.SnapshotShelf.Written;
 import io.hcp.core.internal.maintain.RequestHandler;
+import io.hcp.core.internal.snapshotstore.SnapshotName;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -45,7 +45,9 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
         SharedDataStore found = hcp.sharedDataStores()
                 .get(store)
                 .orElseThrow(() -> new HcpException(
-                        ErrorKind.NOT_FOUND, "datastore \"" + store + "\" does not exist", "specify an existing datastore"));
+                        ErrorKind.NOT_FOUND,
+                        "datastore \"" + store + "\" does not exist",
+                        "specify an existing datastore"));
         SnapshotDirectory.Stored<DataStoreSnapshot> file =
                 snapshots().store(target -> found.snapshot(target, recipient), SnapshotName::of);
         return new WrittenStore(file.name(), file.about(), file.digest());
@@ -54,8 +56,14 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
     @Override
     public void restoreDataStore(
             String store, String file, String identity, Optional<String> digest, String id, Runnable confirm) {
-        DataStoreSnapshot unused = snapshots().withFile(file, path -> hcp.sharedDataStores()
-                .restore(store, open(path, identity, digest, confirm).source(), id));
+        DataStoreSnapshot unused = snapshots()
+                .withFile(
+                        file,
+                        path -> hcp.sharedDataStores()
+                                .restore(
+                                        store,
+                                        open(path, identity, digest, confirm).source(),
+                                        id));
     }
 
     private static SnapshotFile open(Path file, String identity, Optional<String> digest, Runnable confirm) {
@@ -72,7 +80,7 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
     public Operation restore(String tenant, String file, String identity, Optional<String> digest, Runnable confirm) {
         return snapshots()
                 .restore(hcp, tenant, file, path -> open(path, identity, digest, confirm))
-.operation()
+                .operation()
                 .orElseThrow();
     }
 

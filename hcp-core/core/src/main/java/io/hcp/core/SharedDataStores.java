@@ -1,11 +1,9 @@
 package io.hcp.core;
-import java.util.UUID;
-import io.hcp.api.DataStoreSnapshot;
-import io.hcp.core.internal.snapshot.SnapshotSource;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlane;
+import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -17,9 +15,11 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.engine.DataStoreBackend;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.engine.Updates;
+import io.hcp.core.internal.snapshot.SnapshotSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 

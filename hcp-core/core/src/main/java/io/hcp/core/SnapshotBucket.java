@@ -1,15 +1,12 @@
 package io.hcp.core;
-import io.hcp.core.internal.datastore.StoreServer;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.SharedDataStore;
-import io.hcp.api.TenantSnapshot;
 import io.hcp.api.bucket.Bucket;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.gateway.SnapshotShelf;
-import io.hcp.core.internal.gateway.SnapshotShelf.Written;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.snapshotstore.BucketReceipt;
 import io.hcp.core.internal.snapshotstore.BucketTransfer;
 import io.hcp.core.internal.snapshotstore.DeletionRecord;

@@ -2,12 +2,9 @@ package io.hcp.core;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
-import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
-import io.hcp.core.internal.gateway.SnapshotShelf;
-import io.hcp.core.internal.gateway.SnapshotShelf.Written;
 import io.hcp.core.internal.snapshotstore.SnapshotDigest;
 import io.hcp.core.internal.snapshotstore.SnapshotName;
 import io.hcp.pki.PrivateFiles;
@@ -81,7 +78,6 @@ public final class SnapshotDirectory extends SnapshotPlace {
     public String toString() {
         return "SnapshotDirectory[" + directory + "]";
     }
-
 
     /** Writes a tenant or datastore snapshot, and returns its metadata. */
     interface Content<T> {

@@ -1,55 +1,58 @@
 package io.hcp.e2e.sharedetcd;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import io.hcp.e2e.support.pods.SharedCluster;
-import io.fabric8.kubernetes.api.model.Pod;
-import io.hcp.core.HostedControlPlanes;
-import java.util.Base64;
-import java.net.URI;
-import io.hcp.e2e.runner.Figure;
-import io.hcp.core.SnapshotDirectory;
-import org.junit.jupiter.api.TestReporter;
-import io.hcp.core.SnapshotKey;
-import java.time.Duration;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.hcp.e2e.load.TenantAccess;
-import io.hcp.testbed.local.KubernetesWatch;
-import java.util.stream.IntStream;
-import io.hcp.e2e.support.pods.TenantPods;
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
-import io.hcp.e2e.runner.EndToEnd;
-import java.time.Instant;
-import io.hcp.e2e.support.pods.Tenants;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.fabric8.kubernetes.api.model.SecretBuilder;
-import io.hcp.testbed.etcd.IsolationSuite;
-import java.nio.file.Path;
-import io.hcp.pki.CertificateTemplate;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import java.time.Clock;
-import io.hcp.e2e.support.pods.PodFaults;
-import java.util.List;
-import io.hcp.pki.CertificateAuthority;
-import io.hcp.testbed.Kubectl;
-import java.net.InetAddress;
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import org.junit.jupiter.api.AfterEach;
-import java.security.cert.X509Certificate;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.hcp.api.model.ExposureType;
-import io.hcp.pki.TlsContexts;
-import java.io.IOException;
-import javax.net.ssl.SSLSocket;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.SecretBuilder;
+import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.LocalPortForward;
+import io.hcp.api.model.ExposureType;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotDirectory;
+import io.hcp.core.SnapshotKey;
 import io.hcp.e2e.load.Load;
+import io.hcp.e2e.load.TenantAccess;
+import io.hcp.e2e.runner.EndToEnd;
+import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.pods.PodFaults;
+import io.hcp.e2e.support.pods.SharedCluster;
+import io.hcp.e2e.support.pods.TenantPods;
+import io.hcp.e2e.support.pods.Tenants;
+import io.hcp.pki.CertificateAuthority;
+import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.Credential;
+import io.hcp.pki.TlsContexts;
+import io.hcp.testbed.Kubectl;
+import io.hcp.testbed.etcd.IsolationSuite;
+import io.hcp.testbed.local.KubernetesWatch;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 @EndToEnd(
         name = "managed-etcd",
-        method = "Runs five tenants on a managed etcd with three members. Under load it kills a member, deletes a volume and renews the certificates; then it restores the datastore")
+        method =
+                "Runs five tenants on a managed etcd with three members. Under load it kills a member, deletes a volume and renews the certificates; then it restores the datastore")
 class ManagedEtcdE2E {
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final String NAMESPACE = "tenants";
@@ -97,24 +100,35 @@ class ManagedEtcdE2E {
             Figure.publish(
                     reporter,
                     "%d tenants lost none of %d acknowledged writes while a member was killed, a volume was deleted and the certificates were renewed"
-                            .formatted(TENANTS.size(), loads.stream().mapToInt(Load::acknowledgedWrites).sum()));
+                            .formatted(
+                                    TENANTS.size(),
+                                    loads.stream()
+                                            .mapToInt(Load::acknowledgedWrites)
+                                            .sum()));
 
             restore(reporter);
 
             TENANTS.stream().map(hcp::delete).toList().forEach(deletion -> deletion.await(LIMIT));
             run("delete", "datastores.hcp.io/shared", "--timeout=5m");
-            assertThat(run("get", "statefulsets,pods,pvc,secrets,services,networkpolicies", "-o", "name")).doesNotContain("shared");
+            assertThat(run("get", "statefulsets,pods,pvc,secrets,services,networkpolicies", "-o", "name"))
+                    .doesNotContain("shared");
         }
     }
 
     @CanIgnoreReturnValue
     private String run(String... arguments) {
-        return under.run(LIMIT, Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(arguments)).toArray(String[]::new))
+        return under.run(
+                        LIMIT,
+                        Stream.concat(Stream.of("-n", NAMESPACE), Stream.of(arguments))
+                                .toArray(String[]::new))
                 .orThrow();
     }
 
     private int runIsolationSuite() throws IOException {
-        try (LocalPortForward port = client.pods().inNamespace(NAMESPACE).withName(member(0)).portForward(2379, InetAddress.getLoopbackAddress(), 0)) {
+        try (LocalPortForward port = client.pods()
+                .inNamespace(NAMESPACE)
+                .withName(member(0))
+                .portForward(2379, InetAddress.getLoopbackAddress(), 0)) {
             URI endpoint = URI.create("https://127.0.0.1:" + port.getLocalPort());
             return new IsolationSuite(endpoint, authority("ca"), authority("signer")).run(false);
         }
@@ -126,12 +140,18 @@ class ManagedEtcdE2E {
     }
 
     private String entry(String secret, String name) {
-        String encoded = client.secrets().inNamespace(NAMESPACE).withName(secret).require().getData().get(name);
+        String encoded = client.secrets()
+                .inNamespace(NAMESPACE)
+                .withName(secret)
+                .require()
+                .getData()
+                .get(name);
         return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
     private void start(HostedControlPlanes hcp, String name) {
-        String kubeconfig = hcp.apply(TenantPods.small(name, ExposureType.LOAD_BALANCER).withDataStore(d -> d.name("shared")))
+        String kubeconfig = hcp.apply(
+                        TenantPods.small(name, ExposureType.LOAD_BALANCER).withDataStore(d -> d.name("shared")))
                 .awaitReady(LIMIT)
                 .kubeconfig(k -> k.user("load"));
         tenants.add(new Kubectl(kubeconfig));
@@ -151,37 +171,54 @@ class ManagedEtcdE2E {
     private void disturb() {
         awaitWrites();
         PodFaults.of(pod(0).getStatus().getPodIP(), "etcd").signal("KILL");
-        await().atMost(LIMIT).until(() -> pod(0).getStatus().getContainerStatuses().get(0).getRestartCount() > 0);
+        await().atMost(LIMIT)
+                .until(() -> pod(0).getStatus().getContainerStatuses().get(0).getRestartCount() > 0);
         awaitMembers();
 
         String volumes = run("get", "datastores.hcp.io/shared", "-o", "jsonpath={.status.volumes}");
         run("delete", "--wait=false", "pvc/data-" + member(1), "pod/" + member(1));
         await().atMost(LIMIT)
-                .until(() -> run("get", "datastores.hcp.io/shared", "-o", "jsonpath={.status.volumes}"),
+                .until(
+                        () -> run("get", "datastores.hcp.io/shared", "-o", "jsonpath={.status.volumes}"),
                         now -> !now.equals(volumes) && now.length() == volumes.length());
         awaitMembers();
 
         List<String> pods = uids();
-        run("patch", "datastores.hcp.io/shared", "--type=merge", "-p", "{\"spec\":{\"managedEtcd\":{\"leafValidity\":\"24h\"}}}");
+        run(
+                "patch",
+                "datastores.hcp.io/shared",
+                "--type=merge",
+                "-p",
+                "{\"spec\":{\"managedEtcd\":{\"leafValidity\":\"24h\"}}}");
         Instant limit = Instant.now().plus(Duration.ofDays(2));
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(3))
-                .until(() -> IntStream.range(0, 3).allMatch(member -> servedUntil(member).isBefore(limit)));
+                .until(() -> IntStream.range(0, 3)
+                        .allMatch(member -> servedUntil(member).isBefore(limit)));
         assertThat(uids()).as("a renewal restarts no member").isEqualTo(pods);
         awaitWrites();
     }
 
     private List<String> uids() {
-        return IntStream.range(0, 3).mapToObj(member -> pod(member).getMetadata().getUid()).toList();
+        return IntStream.range(0, 3)
+                .mapToObj(member -> pod(member).getMetadata().getUid())
+                .toList();
     }
 
     /** Returns when the certificate expires that a member shows in a new TLS handshake. */
     private Instant servedUntil(int member) {
         CertificateAuthority ca = authority("ca");
         Credential root = ca.issue(CertificateTemplate.client("root", Duration.ofHours(1)), Clock.systemUTC());
-        try (LocalPortForward port = client.pods().inNamespace(NAMESPACE).withName(member(member)).portForward(2379, InetAddress.getLoopbackAddress(), 0);
-                SSLSocket socket = (SSLSocket) TlsContexts.client(ca.certificate(), root).getSocketFactory().createSocket("127.0.0.1", port.getLocalPort())) {
-            return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getNotAfter().toInstant();
+        try (LocalPortForward port = client.pods()
+                        .inNamespace(NAMESPACE)
+                        .withName(member(member))
+                        .portForward(2379, InetAddress.getLoopbackAddress(), 0);
+                SSLSocket socket = (SSLSocket) TlsContexts.client(ca.certificate(), root)
+                        .getSocketFactory()
+                        .createSocket("127.0.0.1", port.getLocalPort())) {
+            return ((X509Certificate) socket.getSession().getPeerCertificates()[0])
+                    .getNotAfter()
+                    .toInstant();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -214,14 +251,18 @@ class ManagedEtcdE2E {
         request("TenantOperation", "back", "restore: {snapshot: all, identity: {secretName: key}}");
         for (int i = 0; i < tenants.size(); i++) {
             Kubectl tenant = tenants.get(i);
-            await().atMost(LIMIT).pollInterval(Duration.ofSeconds(2)).until(() -> configMaps(tenant), before.get(i)::equals);
+            await().atMost(LIMIT)
+                    .pollInterval(Duration.ofSeconds(2))
+                    .until(() -> configMaps(tenant), before.get(i)::equals);
             assertThat(KubernetesWatch.answer(tenant, seen.get(i))).contains("too old resource version");
             tenant.run("create", "configmap", "later").orThrow();
         }
         Figure.publish(
                 reporter,
                 "%d s after a TenantOperation asked for a restore, all tenants had exactly the %d ConfigMaps of the snapshot, and earlier watches got 410 Gone"
-                        .formatted(Duration.ofNanos(System.nanoTime() - begun).toSeconds(), before.stream().flatMap(String::lines).count()));
+                        .formatted(
+                                Duration.ofNanos(System.nanoTime() - begun).toSeconds(),
+                                before.stream().flatMap(String::lines).count()));
     }
 
     private static String configMaps(Kubectl tenant) {
@@ -234,8 +275,7 @@ class ManagedEtcdE2E {
                 kind: %s
                 metadata: {name: %s, namespace: %s}
                 spec: {dataStore: shared, %s}
-                """.formatted(kind, name, NAMESPACE, field))
-                .orThrow();
+                """.formatted(kind, name, NAMESPACE, field)).orThrow();
         run("wait", kind + "/" + name, "--for=jsonpath={.status.phase}=Done", "--timeout=10m");
     }
 }

@@ -1,25 +1,13 @@
 package io.hcp.testbed.etcd;
 
-import static io.hcp.testbed.etcd.EtcdVictim.ATTACKER;
-import static io.hcp.testbed.etcd.EtcdVictim.NAME;
-import static io.hcp.testbed.etcd.EtcdVictim.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.hcp.api.etcd.EtcdClient;
-import io.hcp.api.etcd.KeyRange;
-import io.hcp.core.internal.datastore.EtcdIsolationCheck;
-import io.hcp.core.internal.datastore.EtcdTenancy;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.contract.ContractEtcd;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A tenant of a shared etcd cannot reach the data of another tenant, or change the members, users and roles of etcd. */
@@ -34,11 +22,12 @@ class EtcdAttacksIT {
 
     @Test
     void everyAttempt_ofOneTenantOnAnother_fails() throws IOException {
-        try (EtcdProcess process = EtcdProcess.single(
-                authority, "--auto-compaction-mode=periodic", "--auto-compaction-retention=5m")) {
+        try (EtcdProcess process =
+                EtcdProcess.single(authority, "--auto-compaction-mode=periodic", "--auto-compaction-retention=5m")) {
             process.subject().enableAuth();
 
-            assertThat(new IsolationSuite(process.endpoint(), authority, authority).run(true)).isPositive();
+            assertThat(new IsolationSuite(process.endpoint(), authority, authority).run(true))
+                    .isPositive();
         }
         assertThat(Files.readString(GUIDE)).contains(IsolationSuite.expected());
     }

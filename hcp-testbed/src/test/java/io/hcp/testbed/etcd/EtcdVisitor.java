@@ -66,10 +66,12 @@ final class EtcdVisitor implements AutoCloseable {
     }
 
     /** Creates a client with the certificate that a tenant's API server gets. */
-    static EtcdVisitor tenant(URI endpoint, CertificateAuthority trusted, CertificateAuthority tenants, String tenantId) {
+    static EtcdVisitor tenant(
+            URI endpoint, CertificateAuthority trusted, CertificateAuthority tenants, String tenantId) {
         ProvidedAuthority signer = ProvidedAuthority.parse(
                 "the signer",
-tenants.credential().certificatePem(), tenants.credential().keyPem(),
+                tenants.credential().certificatePem(),
+                tenants.credential().keyPem(),
                 Clock.systemUTC());
         return of(
                 endpoint,

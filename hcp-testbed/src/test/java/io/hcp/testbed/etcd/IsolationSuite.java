@@ -1,30 +1,26 @@
 package io.hcp.testbed.etcd;
-import java.net.URI;
-import java.util.function.Predicate;
-import io.hcp.api.etcd.EtcdAddress;
-import io.hcp.datastore.etcd.GrpcEtcdConnector;
 
 import static io.hcp.testbed.etcd.EtcdVictim.ATTACKER;
 import static io.hcp.testbed.etcd.EtcdVictim.NAME;
 import static io.hcp.testbed.etcd.EtcdVictim.SECRET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.core.internal.datastore.EtcdIsolationCheck;
 import io.hcp.core.internal.datastore.EtcdTenancy;
+import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.contract.ContractEtcd;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 
 /**
  * Lets one tenant of a shared etcd try to reach another. It destroys data, so the etcd must have no other tenants.
@@ -80,13 +76,18 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
             all.addAll(StoreAttacks.all(victim));
             all.addAll(EntranceAttacks.all(endpoint, members));
             all.removeIf(attack -> !isPossible.test(attack.name()));
-            System.out.printf("  tenant \"%s\" on tenant \"%s\" of etcd %s%n", ATTACKER, NAME, Programs.version("etcd"));
+            System.out.printf(
+                    "  tenant \"%s\" on tenant \"%s\" of etcd %s%n", ATTACKER, NAME, Programs.version("etcd"));
 
             List<String> granted = attack(root, victim, all);
 
-            assertThat(granted).containsExactlyInAnyOrderElementsOf(expected().stream().filter(isPossible).toList());
+            assertThat(granted)
+                    .containsExactlyInAnyOrderElementsOf(
+                            expected().stream().filter(isPossible).toList());
             assertServes();
-            assertWorkForRoot(onKeys.stream().filter(attack -> !granted.contains(attack.name())).toList());
+            assertWorkForRoot(onKeys.stream()
+                    .filter(attack -> !granted.contains(attack.name()))
+                    .toList());
             return all.size();
         }
     }
@@ -148,6 +149,8 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
     private EtcdClient as(String user) {
         return new GrpcEtcdConnector()
                 .connect(EtcdAddress.of(
-                        List.of(endpoint), members.credential().certificatePem(), ContractEtcd.identity(user.equals("root") ? members : signer, user)));
+                        List.of(endpoint),
+                        members.credential().certificatePem(),
+                        ContractEtcd.identity(user.equals("root") ? members : signer, user)));
     }
 }

@@ -1,31 +1,35 @@
 package io.hcp.testbed.etcd;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import io.hcp.core.SnapshotKey;
-import io.hcp.testbed.local.LocalTestbed;
-import io.hcp.pki.CertificateAuthority;
-import io.hcp.api.model.DataStore;
-import io.hcp.core.HostedControlPlanes;
+
 import io.hcp.api.ControlPlane;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
-import java.nio.file.Path;
-import io.hcp.core.DataStoreFile;
-import java.nio.file.Files;
-import io.hcp.api.model.ManagedEtcd;
-import io.hcp.testbed.Kubectl;
 import io.hcp.api.SharedDataStore;
-import io.hcp.testbed.local.KubernetesWatch;
-import java.io.IOException;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import io.hcp.api.model.DataStore;
+import io.hcp.api.model.ManagedEtcd;
+import io.hcp.core.DataStoreFile;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotKey;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
+import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.Credential;
+import io.hcp.testbed.Kubectl;
+import io.hcp.testbed.local.KubernetesWatch;
+import io.hcp.testbed.local.LocalTestbed;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A shared etcd that the local backend runs. */
 class LocalManagedEtcdIT {
-    private static final DataStore STORE =
-            DataStore.builder().name("shared").managedEtcd(etcd -> etcd.members(1)).build();
+    private static final DataStore STORE = DataStore.builder()
+            .name("shared")
+            .managedEtcd(etcd -> etcd.members(1))
+            .build();
 
     @RegisterExtension
     static final LocalTestbed TESTBED = new LocalTestbed();
@@ -37,7 +41,8 @@ class LocalManagedEtcdIT {
         SnapshotKey key = SnapshotKey.generate();
         Path file = TESTBED.directory().resolve("shared.age");
         try (HostedControlPlanes hcp = TESTBED.open(o -> o.etcd(new GrpcEtcdConnector()))) {
-            assertThatThrownBy(() -> hcp.apply(STORE.withManagedEtcd(ManagedEtcd.builder().build())))
+            assertThatThrownBy(() -> hcp.apply(
+                            STORE.withManagedEtcd(ManagedEtcd.builder().build())))
                     .hasMessageContaining("spec.managedEtcd.members is \"3\"; use 1");
             SharedDataStore store = hcp.apply(STORE);
             ControlPlane acme = hcp.apply(LocalTestbed.describe("acme").withDataStore(d -> d.name("shared")))
@@ -53,14 +58,16 @@ class LocalManagedEtcdIT {
                 hcp.sharedDataStores().restore("shared", DataStoreFile.of(file, key.identity()));
 
                 await().atMost(LocalTestbed.SOON)
-                        .untilAsserted(() -> assertThat(kubectl.run("get", "configmaps", "-o", "name").output())
+                        .untilAsserted(() -> assertThat(kubectl.run("get", "configmaps", "-o", "name")
+                                        .output())
                                 .contains("configmap/before")
                                 .doesNotContain("configmap/after"));
                 assertThat(KubernetesWatch.answer(kubectl, seen)).contains("too old resource version");
             }
 
             hcp.delete("acme").await(LocalTestbed.LIMIT);
-            assertThat(new IsolationSuite(endpoint(), authority("ca"), authority("signer")).run(true)).isPositive();
+            assertThat(new IsolationSuite(endpoint(), authority("ca"), authority("signer")).run(true))
+                    .isPositive();
             hcp.sharedDataStores().delete("shared");
         }
         assertThat(home).doesNotExist();
@@ -74,7 +81,7 @@ class LocalManagedEtcdIT {
 
     private static CertificateAuthority authority(String suffix) throws IOException {
         Path secret = TESTBED.directory().resolve("secrets/shared--etcd-" + suffix);
-        return CertificateAuthority.of(
-                Credential.parse(Files.readString(secret.resolve("tls.crt")), Files.readString(secret.resolve("tls.key"))));
+        return CertificateAuthority.of(Credential.parse(
+                Files.readString(secret.resolve("tls.crt")), Files.readString(secret.resolve("tls.key"))));
     }
 }

@@ -43,7 +43,8 @@ final class ApiServerInPod {
     }
 
     static Answer answer(UnderWorld world, ClusterObject pod) {
-        boolean allowed = etcdUser(pod).map(world.etcdAt(firstEtcdHost(pod))::letWrite).orElse(true);
+        boolean allowed =
+                etcdUser(pod).map(world.etcdAt(firstEtcdHost(pod))::letWrite).orElse(true);
         String certificate = shown(world, pod, PodTopology.PORTS.apiServer()).orElse("");
         return new Answer(true, allowed, version(pod), certificate, allowed);
     }

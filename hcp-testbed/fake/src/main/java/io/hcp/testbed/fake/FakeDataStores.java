@@ -1,7 +1,6 @@
 package io.hcp.testbed.fake;
-import java.util.function.Consumer;
-import io.hcp.api.Installation.Change;
 
+import io.hcp.api.Installation.Change;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,23 +1,25 @@
 package io.hcp.testbed.fake;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import java.util.List;
-import io.hcp.core.internal.cluster.state.StatusView;
-import java.util.Objects;
-import org.junit.jupiter.api.Test;
-import io.hcp.core.SnapshotKey;
-import io.hcp.api.etcd.Octets;
-import io.hcp.api.Condition;
-import java.time.Duration;
-import io.hcp.api.etcd.KeyRange;
-import org.junit.jupiter.api.AfterEach;
+
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import java.util.Map;
+import io.hcp.api.Condition;
+import io.hcp.api.etcd.KeyRange;
+import io.hcp.api.etcd.KeyValue;
+import io.hcp.api.etcd.Octets;
+import io.hcp.core.SnapshotKey;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.api.etcd.KeyValue;
+import io.hcp.core.internal.cluster.state.StatusView;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A managed etcd that is described, backed up and restored only with objects. */
 class OperatedManagedEtcdTest {
@@ -81,7 +83,8 @@ class OperatedManagedEtcdTest {
         apply(Kind.DATA_STORE, "shared", Map.of("managedEtcd", Map.of("version", "3.9.0")));
         loseVolume();
 
-        assertThat(object("StatefulSet shared--etcd").number("status", "readyReplicas")).isEqualTo(3);
+        assertThat(object("StatefulSet shared--etcd").number("status", "readyReplicas"))
+                .isEqualTo(3);
         assertThat(object("DataStore shared").conditionMessage(Condition.READY, "False"))
                 .hasValueSatisfying(message -> assertThat(message).contains("spec.managedEtcd.version"));
     }
@@ -104,7 +107,8 @@ class OperatedManagedEtcdTest {
         world.destroy("DataStore shared", DeletionPropagation.FOREGROUND);
         loseVolume();
 
-        assertThat(object("StatefulSet shared--etcd").number("status", "readyReplicas")).isEqualTo(3);
+        assertThat(object("StatefulSet shared--etcd").number("status", "readyReplicas"))
+                .isEqualTo(3);
         assertThat(stored()).containsExactly("one");
 
         world.destroy("TenantControlPlane acme");
@@ -124,7 +128,9 @@ class OperatedManagedEtcdTest {
         List<ClusterObject> snapshots = world.objects().values().stream()
                 .filter(object -> object.kind().equals(Kind.SNAPSHOT))
                 .toList();
-        assertThat(snapshots).singleElement().matches(snapshot -> snapshot.name().startsWith("shared.datastore-often-"));
+        assertThat(snapshots)
+                .singleElement()
+                .matches(snapshot -> snapshot.name().startsWith("shared.datastore-often-"));
         assertThat(status(snapshots.get(0).id(), "tenantId")).isNotEmpty();
         write("later");
         cluster.namespace("tenants").putSecret("key", Map.of("identity", KEY.identity()));
@@ -139,7 +145,8 @@ class OperatedManagedEtcdTest {
         assertThat(stored()).containsExactly("one");
 
         apply(Kind.SNAPSHOT, "next", Map.of("dataStore", "shared", "recipient", KEY.recipient()));
-        assertThat(status("TenantSnapshot next", "tenantId")).isNotIn("", status(snapshots.get(0).id(), "tenantId"));
+        assertThat(status("TenantSnapshot next", "tenantId"))
+                .isNotIn("", status(snapshots.get(0).id(), "tenantId"));
 
         write("two");
         world.destroy("TenantOperation back");

@@ -1,7 +1,8 @@
 package io.hcp.core.internal.blueprint;
+
+import io.hcp.api.model.Component;
 import java.util.Map;
 import java.util.TreeMap;
-import io.hcp.api.model.Component;
 
 /** Renders the flags of a shared etcd that the library runs, as additions to those of a tenant's own etcd. */
 public final class SharedEtcdConfig {
@@ -27,7 +28,9 @@ public final class SharedEtcdConfig {
         // The gateway would send the requests of all clients with the member's own certificate.
         flags.put("enable-grpc-gateway", "false");
         if (admitsTenants) {
-            flags.put("trusted-ca-file", input.files(Component.ETCD).config(CLIENT_CAS).toString());
+            flags.put(
+                    "trusted-ca-file",
+                    input.files(Component.ETCD).config(CLIENT_CAS).toString());
         }
         return new ComponentBlueprint(
                 Component.ETCD,

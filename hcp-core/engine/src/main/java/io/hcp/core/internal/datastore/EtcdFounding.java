@@ -1,6 +1,7 @@
 package io.hcp.core.internal.datastore;
-import java.time.Instant;
+
 import io.hcp.api.etcd.EtcdAuth;
+import java.time.Instant;
 
 /** Prepares a new shared etcd that the library runs. */
 public final class EtcdFounding {

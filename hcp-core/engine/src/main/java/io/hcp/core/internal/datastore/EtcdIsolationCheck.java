@@ -1,5 +1,4 @@
 package io.hcp.core.internal.datastore;
-import io.hcp.core.internal.spec.value.EtcdVersions;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -8,6 +7,7 @@ import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.MemberStatus;
 import io.hcp.api.plan.Obstacle;
+import io.hcp.core.internal.spec.value.EtcdVersions;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,8 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Checks whether a shared etcd isolates tenants from each other.

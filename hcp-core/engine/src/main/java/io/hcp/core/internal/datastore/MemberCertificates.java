@@ -1,17 +1,18 @@
 package io.hcp.core.internal.datastore;
+
+import io.hcp.api.error.HcpException;
+import io.hcp.pki.CertificateAuthority;
+import io.hcp.pki.CertificateTemplate;
+import io.hcp.pki.CertificateUsage;
+import io.hcp.pki.Credential;
+import io.hcp.pki.InventoryEntry;
 import io.hcp.pki.RenewalPolicy;
 import java.security.cert.X509Certificate;
-import io.hcp.pki.CertificateUsage;
-import java.util.stream.Stream;
-import java.time.Duration;
-import java.util.Optional;
-import io.hcp.api.error.HcpException;
-import io.hcp.pki.InventoryEntry;
-import io.hcp.pki.CertificateTemplate;
-import io.hcp.pki.CertificateAuthority;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
-import io.hcp.pki.Credential;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Issues and renews the certificates of the members of a shared etcd. etcd reads its certificate for each handshake, so

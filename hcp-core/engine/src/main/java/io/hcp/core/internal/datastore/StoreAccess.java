@@ -110,8 +110,8 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
 
     /** Issues a short-lived administrator certificate from a CA, so that none has to be stored and renewed. */
     private UnaryOperator<String> temporaryCredential(String signer, String user) {
-        Credential credential = DataStoreAuthority.lend(secrets.authority(signer), user)
-                .issue(CREDENTIAL_VALIDITY, clock);
+        Credential credential =
+                DataStoreAuthority.lend(secrets.authority(signer), user).issue(CREDENTIAL_VALIDITY, clock);
         Map<String, String> entries = Map.of(
                 "ca.crt", secrets.entries(signer).apply("tls.crt"),
                 "tls.crt", credential.certificatePem(),

@@ -1,13 +1,13 @@
 package io.hcp.core.internal.datastore;
-import java.util.stream.IntStream;
-import io.hcp.core.internal.blueprint.PodTopology;
 
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.PostgresqlLogin;
 import io.hcp.api.model.SharedEtcd;
 import io.hcp.api.model.SharedPostgresql;
+import io.hcp.core.internal.blueprint.PodTopology;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The connection settings that all types of shared datastore have in common.

@@ -1,12 +1,12 @@
 package io.hcp.core.internal.engine;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.DataStoreSnapshot;
-import io.hcp.core.internal.snapshot.SnapshotSource;
-
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
+import io.hcp.core.internal.snapshot.SnapshotSource;
 import java.util.List;
 import java.util.Optional;
 

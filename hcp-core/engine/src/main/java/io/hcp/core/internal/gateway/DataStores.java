@@ -1,7 +1,4 @@
 package io.hcp.core.internal.gateway;
-import java.util.function.Consumer;
-import java.net.URI;
-import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.Condition;
 import io.hcp.api.error.HcpException;
@@ -11,8 +8,11 @@ import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
+import io.hcp.core.internal.datastore.StoreServer;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Stores the specs of a backend's shared datastores, and opens connections to them. Thread-safe. */

@@ -1,6 +1,6 @@
 package io.hcp.core.internal.maintain;
-import io.hcp.api.DataStoreSnapshot;
 
+import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.Operation;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.gateway.SnapshotShelf.Written;

@@ -1,7 +1,6 @@
 package io.hcp.core.internal.sharing;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.hcp.core.internal.cluster.members.VolumeGrowth.Work;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.etcd.EtcdClient;
@@ -10,6 +9,7 @@ import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.DataStore;
+import io.hcp.core.internal.cluster.members.VolumeGrowth.Work;
 import io.hcp.core.internal.datastore.EtcdTenancy;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.plan.StoreState;

@@ -1,21 +1,21 @@
 package io.hcp.core.internal.sharing;
-import io.hcp.api.model.ManagedEtcd;
-import io.hcp.api.DataStoreSnapshot;
-import io.hcp.core.internal.snapshot.SnapshotSource;
 
 import io.hcp.api.Condition;
 import io.hcp.api.Condition.Status;
+import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.ManagedEtcd;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.engine.DataStoreBackend;
 import io.hcp.core.internal.gateway.DataStores;
+import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
@@ -97,7 +97,8 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
         try {
             // A managed etcd is repaired even if its spec is refused, so it validates the spec itself.
             boolean validatesItself = spec.managedEtcd().isPresent();
-            SpecValidator.check(validatesItself ? spec.withManagedEtcd(ManagedEtcd.builder().build()) : spec);
+            SpecValidator.check(
+                    validatesItself ? spec.withManagedEtcd(ManagedEtcd.builder().build()) : spec);
             Optional<Condition> late = changed || validatesItself ? make(spec) : Optional.empty();
             Condition ready = new StoreCheck(stores, spec).ready();
             if (changed && ready.status() == Status.TRUE) {

@@ -1,5 +1,4 @@
 package io.hcp.core.internal.sharing;
-import java.util.Set;
 
 import io.hcp.api.Condition;
 import io.hcp.api.DataStoreShare;
@@ -25,6 +24,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The implementation of {@link SharedDataStore}, through which users of the library access one shared datastore. */
@@ -105,7 +105,8 @@ record StoreHandle(DataStores stores, StoreUsers tenants, DataStore spec, Clock 
         requireEtcd("use PostgreSQL's backup tools, for example pg_basebackup with WAL archiving");
         try (EtcdClient etcd = stores.connect(spec)) {
             return spec.managedEtcd().isPresent()
-                    ? DatabaseCopy.writeKeys(etcd, endpoints(), spec.name(), this::completeTenants, clock.instant(), recipient, target)
+                    ? DatabaseCopy.writeKeys(
+                            etcd, endpoints(), spec.name(), this::completeTenants, clock.instant(), recipient, target)
                     : DatabaseCopy.write(etcd, endpoints(), spec.name(), clock.instant(), recipient, target);
         }
     }

@@ -1,25 +1,26 @@
 package io.hcp.core.internal.sharing;
-import io.hcp.api.etcd.KeyRange;
-import java.util.Set;
-import io.hcp.core.internal.spec.TenantRecord;
-import io.hcp.core.internal.spec.value.EtcdQuota;
-import io.hcp.core.internal.datastore.EtcdSpace;
-import java.util.Optional;
-import io.hcp.core.internal.datastore.KeyRemoval;
-import io.hcp.api.model.ManagedEtcd;
-import java.util.concurrent.atomic.LongAdder;
-import io.hcp.api.model.Quantity;
-import io.hcp.api.model.DataStore;
-import io.hcp.api.error.ErrorKind;
+
 import io.hcp.api.DataStoreSnapshot;
-import io.hcp.core.internal.datastore.EtcdTenancy;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.error.Problem;
 import io.hcp.api.etcd.EtcdClient;
+import io.hcp.api.etcd.KeyRange;
+import io.hcp.api.model.DataStore;
+import io.hcp.api.model.ManagedEtcd;
+import io.hcp.api.model.Quantity;
+import io.hcp.core.internal.datastore.EtcdSpace;
+import io.hcp.core.internal.datastore.EtcdTenancy;
+import io.hcp.core.internal.datastore.KeyRemoval;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.snapshot.DatabaseCopy;
 import io.hcp.core.internal.snapshot.SnapshotSource;
-import io.hcp.api.error.Problem;
-import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.EtcdQuota;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Replaces all data of a managed etcd with that of a snapshot. */
 record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot) {
@@ -37,7 +38,9 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
         }
         LongAdder bytes = new LongAdder();
         DatabaseCopy.Keys content = DatabaseCopy.readKeys(
-                snapshot, batch -> batch.forEach(entry -> bytes.add((long) entry.key().size() + entry.value().size())));
+                snapshot,
+                batch -> batch.forEach(entry ->
+                        bytes.add((long) entry.key().size() + entry.value().size())));
         DataStoreSnapshot about = content.about();
         if (!about.dataStore().equals(store.name())) {
             throw new InvalidSpecException(Problem.of(
@@ -74,14 +77,17 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
      */
     private void admitTenants(DataStore store, EtcdClient etcd, Set<String> complete, String place) {
         long unused = etcd.keys().delete(KeyRange.below(EtcdPart.OWNERS));
-        users.tenants().get().map(TenantRecord::spec).forEach(tenant -> tenant.tenantId().ifPresent(id -> {
-            EtcdTenancy tenancy = new EtcdTenancy(etcd, id);
-            if (!complete.contains(id) || !tenant.dataStore().name().equals(Optional.of(store.name()))) {
-                KeyRemoval.removeAll(etcd.keys(), tenancy.keys());
-            } else if (!etcd.keys().names(tenancy.keys(), 1).isEmpty()) {
-                EtcdPart.note(etcd, id, new PartOwner(place, tenant.name()).toString());
-                tenancy.ensure();
-            }
-        }));
+        users.tenants()
+                .get()
+                .map(TenantRecord::spec)
+                .forEach(tenant -> tenant.tenantId().ifPresent(id -> {
+                    EtcdTenancy tenancy = new EtcdTenancy(etcd, id);
+                    if (!complete.contains(id) || !tenant.dataStore().name().equals(Optional.of(store.name()))) {
+                        KeyRemoval.removeAll(etcd.keys(), tenancy.keys());
+                    } else if (!etcd.keys().names(tenancy.keys(), 1).isEmpty()) {
+                        EtcdPart.note(etcd, id, new PartOwner(place, tenant.name()).toString());
+                        tenancy.ensure();
+                    }
+                }));
     }
 }

@@ -1,10 +1,4 @@
 package io.hcp.core.internal.snapshot;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import io.hcp.api.etcd.KeyValue;
-import io.hcp.api.etcd.KeyPage;
-import java.util.function.Consumer;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.DataStoreSnapshot;
@@ -13,7 +7,9 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.etcd.KeyPage;
 import io.hcp.api.etcd.KeyRange;
+import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.MemberStatus;
 import io.hcp.core.internal.spec.codec.Codecs;
 import io.hcp.core.internal.spec.codec.Field;
@@ -29,6 +25,10 @@ import java.nio.channels.ReadableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -120,7 +120,13 @@ public final class DatabaseCopy {
      * @param complete returns the IDs of the tenants whose data in this etcd is complete and current
      */
     public static DataStoreSnapshot writeKeys(
-            EtcdClient etcd, List<URI> endpoints, String name, Supplier<Set<String>> complete, Instant now, String recipient, OutputStream target)
+            EtcdClient etcd,
+            List<URI> endpoints,
+            String name,
+            Supplier<Set<String>> complete,
+            Instant now,
+            String recipient,
+            OutputStream target)
             throws IOException {
         Set<String> tenants = new TreeSet<>(complete.get());
         KeyPage first = etcd.keys().read(KeyRange.all(), EtcdKeys.LATEST, KeyExport.PAGE);
@@ -186,7 +192,8 @@ public final class DatabaseCopy {
         Set<String> tenants = new TreeSet<>();
         DataStoreSnapshot about = open(source, (entry, content) -> {
             if (entry.equals(DATABASE)) {
-                throw otherKind(source, "an existing", "restore it with DataStoreFile.restore, and start that etcd yourself");
+                throw otherKind(
+                        source, "an existing", "restore it with DataStoreFile.restore, and start that etcd yourself");
             }
             tenants.addAll(StoreKeys.read(content, batches));
         });
@@ -235,7 +242,8 @@ public final class DatabaseCopy {
     private static String requireEntry(ZipInputStream archive, List<String> names) throws IOException {
         ZipEntry entry = archive.getNextEntry();
         if (entry == null || !names.contains(entry.getName())) {
-            throw new IOException("the archive has no " + names.get(0) + ", so it is not a snapshot of a whole datastore");
+            throw new IOException(
+                    "the archive has no " + names.get(0) + ", so it is not a snapshot of a whole datastore");
         }
         return entry.getName();
     }

@@ -1,23 +1,24 @@
 package io.hcp.core.internal.snapshot;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.TreeSet;
-import java.util.Set;
-import java.io.InputStream;
-import io.hcp.api.etcd.KeyPage;
-import io.hcp.core.internal.datastore.KeyPages;
-import java.util.List;
-import java.io.OutputStream;
-import io.hcp.api.etcd.KeyValue;
-import java.util.ArrayList;
 import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.etcd.KeyPage;
 import io.hcp.api.etcd.KeyRange;
-import java.io.IOException;
-import java.io.EOFException;
-import java.io.BufferedOutputStream;
+import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
-import java.util.function.Consumer;
-import java.io.DataOutputStream;
+import io.hcp.core.internal.datastore.KeyPages;
+import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * Copies all keys of an etcd to a stream, and back. The stream starts with the number and the IDs of the tenants whose data is complete. Each key is written as its length, its bytes, the length of its value

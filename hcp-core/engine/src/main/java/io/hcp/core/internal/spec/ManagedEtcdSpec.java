@@ -1,20 +1,21 @@
 package io.hcp.core.internal.spec;
-import java.time.Duration;
-import io.hcp.core.internal.spec.codec.Problems;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.stream.Stream;
-import io.hcp.core.internal.spec.value.EtcdVersions;
+
 import io.hcp.api.model.DataStore;
-import java.util.Optional;
 import io.hcp.api.model.KubernetesVersion;
-import java.util.regex.Pattern;
-import io.hcp.core.internal.catalog.ReleaseCatalog;
-import io.hcp.api.model.StorageProfile;
-import java.util.List;
 import io.hcp.api.model.ManagedEtcd;
 import io.hcp.api.model.Quantity;
+import io.hcp.api.model.StorageProfile;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.catalog.Release;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
+import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.spec.rules.Rule;
+import io.hcp.core.internal.spec.value.EtcdVersions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The spec of a shared etcd that the library runs. It is validated and rendered as the dedicated etcd of a tenant, so
@@ -41,7 +42,8 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
 
     /** Returns the etcd version in the spec, or the default for a new etcd. */
     public String version() {
-        return etcd.version().orElseGet(() -> releases().findFirst().orElseThrow().etcdVersion());
+        return etcd.version()
+                .orElseGet(() -> releases().findFirst().orElseThrow().etcdVersion());
     }
 
     public Duration leafValidity() {
@@ -90,7 +92,10 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
     public void check(List<Rule> backend, Problems problems) {
         if (!store.matches("[a-z].*")) {
             problems.add(
-                    "DataStoreNameInvalid", "metadata.name", store, "start the name with a letter: a Service is named after it");
+                    "DataStoreNameInvalid",
+                    "metadata.name",
+                    store,
+                    "start the name with a letter: a Service is named after it");
         }
         if (!List.of(1, 3, 5).contains(etcd.members())) {
             problems.add(
@@ -99,7 +104,9 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                     etcd.members(),
                     "use 1, 3 or 5: 3 members tolerate the loss of one, and 5 the loss of two");
         }
-        if (!version().matches(EtcdVersions.FORMAT) || !EtcdVersions.isSafe(version()) || supported().isEmpty()) {
+        if (!version().matches(EtcdVersions.FORMAT)
+                || !EtcdVersions.isSafe(version())
+                || supported().isEmpty()) {
             List<String> known = releases().map(Release::etcdVersion).distinct().toList();
             problems.add(
                     "EtcdVersionUnsupported",
@@ -161,6 +168,9 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                 .size()
                 .filter(desired -> desired.compareTo(least) < 0)
                 .ifPresent(desired -> problems.add(
-                        "StorageShrunk", PATH + "storage.size", desired, "use at least " + least + ": volumes cannot shrink")));
+                        "StorageShrunk",
+                        PATH + "storage.size",
+                        desired,
+                        "use at least " + least + ": volumes cannot shrink")));
     }
 }

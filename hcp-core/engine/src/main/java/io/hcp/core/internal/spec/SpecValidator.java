@@ -183,7 +183,8 @@ public final class SpecValidator {
                     desired.managedEtcd().isPresent() ? "set" : "unset",
                     "create a DataStore with another name, and drain this one into it");
         } else {
-            ManagedEtcdSpec.of(desired).ifPresent(etcd -> etcd.checkChangeFrom(stored.managedEtcd().orElseThrow(), problems));
+            ManagedEtcdSpec.of(desired)
+                    .ifPresent(etcd -> etcd.checkChangeFrom(stored.managedEtcd().orElseThrow(), problems));
         }
         problems.throwIfAny();
     }

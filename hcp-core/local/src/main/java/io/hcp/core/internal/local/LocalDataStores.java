@@ -1,9 +1,6 @@
 package io.hcp.core.internal.local;
-import java.net.URI;
-import java.util.function.Consumer;
-import io.hcp.api.Installation.Change;
-import io.hcp.core.internal.datastore.StoreServer;
 
+import io.hcp.api.Installation.Change;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
@@ -15,12 +12,14 @@ import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.datastore.StoreAccess;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.spec.form.DataStoreSchema;
 import io.hcp.core.internal.spec.form.Documents;
 import io.hcp.pki.PrivateFiles;
 import io.hcp.pki.ProvidedAuthority;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -28,6 +27,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -36,7 +36,8 @@ import java.util.function.UnaryOperator;
  *
  * @param clock used for certificate validity
  */
-record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock, LocalManagedEtcds etcds) implements DataStores {
+record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock, LocalManagedEtcds etcds)
+        implements DataStores {
     @Override
     public List<String> names() {
         return data.dataStores();
@@ -154,10 +155,13 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock, L
 
     /** Returns the endpoints, after it has started a managed etcd that was not running, for example after a reboot. */
     private List<URI> running(DataStore spec) {
-        spec.managedEtcd().flatMap(any -> find(spec.name())).flatMap(this::managed).ifPresent(etcd -> {
-            etcd.ensureRunning();
-            etcds.supervise(spec.name());
-        });
+        spec.managedEtcd()
+                .flatMap(any -> find(spec.name()))
+                .flatMap(this::managed)
+                .ifPresent(etcd -> {
+                    etcd.ensureRunning();
+                    etcds.supervise(spec.name());
+                });
         return endpoints(spec);
     }
 

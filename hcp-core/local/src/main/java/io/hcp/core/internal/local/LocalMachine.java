@@ -84,7 +84,10 @@ public final class LocalMachine implements Machine {
         this.programs = new LocalPrograms(new ComponentResolver(programs.withListener(listener)));
         this.ports = new LocalPortSpace(data, allocator);
         this.dataStores = new LocalDataStores(
-                data, connectors, Time.system().clock(), new LocalManagedEtcds(data, this.programs, ports, this::marks));
+                data,
+                connectors,
+                Time.system().clock(),
+                new LocalManagedEtcds(data, this.programs, ports, this::marks));
         this.listener = listener;
         repeat(Duration.ofSeconds(1), LocalProcesses::supervise);
         repeat(Duration.ofMinutes(1), LocalProcesses::rotateLogs);
@@ -217,8 +220,7 @@ public final class LocalMachine implements Machine {
         LocalCertificates certificates = new LocalCertificates(name, layout, dataStores);
         LocalEncryptionKeys keys = new LocalEncryptionKeys(name, layout);
         LocalTenantApi api = new LocalTenantApi(name, new TenantClient(certificates::load, clock), certificates);
-        ProcessLauncher launcher =
-                new ProcessLauncher(layout, programs, marks(), keys::read);
+        ProcessLauncher launcher = new ProcessLauncher(layout, programs, marks(), keys::read);
         Supervisor supervisor =
                 new Supervisor(name, launcher::launch, api::isAlive, listener, executor, System::nanoTime);
         return new TenantGateways(

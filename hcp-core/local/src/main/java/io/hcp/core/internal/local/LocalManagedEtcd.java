@@ -1,40 +1,41 @@
 package io.hcp.core.internal.local;
-import io.hcp.api.model.DataStore;
-import io.hcp.core.internal.blueprint.TenantLayout;
-import java.net.URI;
-import java.util.function.BooleanSupplier;
-import io.hcp.api.error.ErrorKind;
+
 import io.hcp.api.error.ComponentFailedException;
-import io.hcp.api.etcd.EtcdClient;
-import io.hcp.core.internal.blueprint.ComponentBlueprint;
-import io.hcp.pki.PrivateFiles;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import java.time.Duration;
-import io.hcp.api.etcd.Octets;
-import io.hcp.core.internal.blueprint.BlueprintInput;
-import io.hcp.core.internal.files.LogTail;
-import io.hcp.core.internal.blueprint.Blueprint;
-import java.util.List;
-import io.hcp.core.internal.time.Time;
-import java.nio.file.Files;
-import io.hcp.core.internal.spec.rules.LocalRules;
-import io.hcp.core.internal.files.FileTree;
-import io.hcp.core.internal.datastore.EtcdFounding;
-import java.util.function.UnaryOperator;
+import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.KeyRange;
-import java.io.IOException;
-import io.hcp.core.internal.spec.ManagedEtcdSpec;
-import java.util.stream.Stream;
-import io.hcp.core.internal.spec.codec.Problems;
+import io.hcp.api.etcd.Octets;
+import io.hcp.api.model.Component;
+import io.hcp.api.model.DataStore;
+import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.blueprint.BlueprintInput;
+import io.hcp.core.internal.blueprint.ComponentBlueprint;
+import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.blueprint.Ports;
 import io.hcp.core.internal.blueprint.SharedEtcdConfig;
+import io.hcp.core.internal.blueprint.TenantLayout;
+import io.hcp.core.internal.datastore.EtcdFounding;
+import io.hcp.core.internal.datastore.StoreAccess;
+import io.hcp.core.internal.files.FileTree;
+import io.hcp.core.internal.files.LogTail;
+import io.hcp.core.internal.spec.ManagedEtcdSpec;
+import io.hcp.core.internal.spec.codec.Problems;
+import io.hcp.core.internal.spec.rules.LocalRules;
+import io.hcp.core.internal.time.Time;
+import io.hcp.pki.PrivateFiles;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.hcp.core.internal.datastore.StoreAccess;
-import java.nio.file.Path;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import io.hcp.core.internal.blueprint.EncryptionState;
-import io.hcp.api.model.Component;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The process of a managed etcd on this machine. Several JVMs may use it, so none owns it: each one starts it when it is
@@ -126,7 +127,9 @@ record LocalManagedEtcd(
                     ErrorKind.IO,
                     "datastore \"%s\" is in phase %s".formatted(store.name(), phase),
                     "wait; if that work was interrupted, "
-                            + (phase.equals(StoreRecord.CREATING) ? "apply the datastore again" : "restore its snapshot again"));
+                            + (phase.equals(StoreRecord.CREATING)
+                                    ? "apply the datastore again"
+                                    : "restore its snapshot again"));
         }
     }
 
@@ -152,7 +155,9 @@ record LocalManagedEtcd(
         run(false); // Only etcd can create the empty database whose revision etcdutl raises.
         stop();
         new EtcdRevisions(layout(), programs)
-                .raise(blueprint(false), EtcdFounding.firstRevision(access.clock().instant()));
+                .raise(
+                        blueprint(false),
+                        EtcdFounding.firstRevision(access.clock().instant()));
         run(false);
         try (EtcdClient etcd = connect()) {
             EtcdFounding.enableAuthentication(etcd.auth());
@@ -234,7 +239,9 @@ record LocalManagedEtcd(
     private StoreRecord record() {
         return StoreRecord.read(layout())
                 .orElseThrow(() -> new HcpException(
-                        ErrorKind.IO, "the etcd of datastore \"" + store.name() + "\" has no files", "apply the datastore again"));
+                        ErrorKind.IO,
+                        "the etcd of datastore \"" + store.name() + "\" has no files",
+                        "apply the datastore again"));
     }
 
     private StoreKeyFiles keys() {

@@ -1,17 +1,18 @@
 package io.hcp.core.internal.local;
-import java.util.function.Supplier;
-import io.hcp.api.model.DataStore;
+
 import io.hcp.api.error.HcpException;
-import java.util.Optional;
-import java.util.Map;
+import io.hcp.api.model.DataStore;
 import io.hcp.core.internal.datastore.StoreAccess;
-import org.slf4j.Logger;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Set;
 
 /** The managed etcds of a data directory. Those that this JVM has used are restarted when they exit. Thread-safe. */
 final class LocalManagedEtcds {
@@ -47,14 +48,18 @@ final class LocalManagedEtcds {
 
     /** Starts {@code work} for each supervised etcd, unless the same work is still running for it. */
     void forEach(LocalDataStores stores, Executor executor, Consumer<LocalManagedEtcd> work) {
-        used.stream().filter(name -> busy.add(List.of(name, work))).forEach(name -> executor.execute(() -> {
-            try {
-                stores.find(name).flatMap(store -> of(store, stores.access())).ifPresentOrElse(work, () -> used.remove(name));
-            } catch (HcpException e) {
-                LOG.warn("datastore {}: supervising etcd failed; will retry: {}", name, e.getMessage());
-            } finally {
-                busy.remove(List.of(name, work));
-            }
-        }));
+        used.stream()
+                .filter(name -> busy.add(List.of(name, work)))
+                .forEach(name -> executor.execute(() -> {
+                    try {
+                        stores.find(name)
+                                .flatMap(store -> of(store, stores.access()))
+                                .ifPresentOrElse(work, () -> used.remove(name));
+                    } catch (HcpException e) {
+                        LOG.warn("datastore {}: supervising etcd failed; will retry: {}", name, e.getMessage());
+                    } finally {
+                        busy.remove(List.of(name, work));
+                    }
+                }));
     }
 }

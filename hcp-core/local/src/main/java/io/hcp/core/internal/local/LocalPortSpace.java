@@ -1,7 +1,6 @@
 package io.hcp.core.internal.local;
-import io.hcp.api.error.HcpException;
-import java.nio.file.Path;
 
+import io.hcp.api.error.HcpException;
 import io.hcp.api.model.IpAddress;
 import io.hcp.core.internal.blueprint.TenantLayout;
 import io.hcp.core.internal.files.ProcessLock;
@@ -9,6 +8,7 @@ import io.hcp.core.internal.gateway.PortSpace;
 import io.hcp.core.internal.time.Time;
 import io.hcp.pki.PrivateFiles;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,19 +1,20 @@
 package io.hcp.core.internal.local;
-import java.time.Duration;
-import io.hcp.pki.CertificateAuthority;
-import java.nio.file.NoSuchFileException;
+
 import io.hcp.core.internal.blueprint.TenantLayout;
 import io.hcp.core.internal.datastore.MemberCertificates;
-import java.time.Clock;
-import java.io.IOException;
-import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.List;
-import java.util.stream.Stream;
 import io.hcp.core.internal.datastore.StoreServer;
-import java.nio.file.Files;
-import io.hcp.pki.PrivateFiles;
+import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.Credential;
+import io.hcp.pki.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files with the CAs and the certificate of a managed etcd on this machine. */
 record StoreKeyFiles(DataDirectory data, String store, Clock clock) {
@@ -33,7 +34,9 @@ record StoreKeyFiles(DataDirectory data, String store, Clock clock) {
         var certificates = new MemberCertificates(CertificateAuthority.of(authority), validity, clock);
         TenantLayout layout = data.managedEtcd(store);
         for (String leaf : List.of("etcd/server", "etcd/peer")) {
-            if (certificates.current(read(layout.certificate(leaf)), read(layout.key(leaf))).isEmpty()) {
+            if (certificates
+                    .current(read(layout.certificate(leaf)), read(layout.key(leaf)))
+                    .isEmpty()) {
                 Credential fresh = certificates.issue("localhost");
                 PrivateFiles.createDirectories(layout.key(leaf).resolveSibling(""));
                 PrivateFiles.write(layout.trustBundle("etcd/ca"), authority.certificatePem());

@@ -1,21 +1,22 @@
 package io.hcp.core.internal.local;
-import io.hcp.core.internal.spec.form.Documents;
-import io.hcp.api.error.HcpException;
-import java.nio.file.NoSuchFileException;
-import io.hcp.core.internal.blueprint.TenantLayout;
-import java.util.Optional;
-import java.net.URI;
-import io.hcp.core.internal.spec.codec.ObjectCodec;
+
 import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
+import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.blueprint.TenantLayout;
+import io.hcp.core.internal.spec.codec.Codecs;
+import io.hcp.core.internal.spec.codec.Field;
+import io.hcp.core.internal.spec.codec.ObjectCodec;
+import io.hcp.core.internal.spec.form.Documents;
+import io.hcp.pki.PrivateFiles;
 import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import io.hcp.core.internal.blueprint.Blueprint;
-import io.hcp.api.error.InvalidSpecException;
-import java.nio.file.Files;
-import io.hcp.core.internal.spec.codec.Codecs;
-import io.hcp.pki.PrivateFiles;
-import io.hcp.core.internal.spec.codec.Field;
+import java.util.Optional;
 
 /**
  * What the local backend remembers about a managed etcd, in file {@code etcd.yaml} of its directory.
@@ -32,10 +33,30 @@ record StoreRecord(int clientPort, int peerPort, Optional<String> version, Strin
             Draft::new,
             draft -> new StoreRecord(draft.clientPort, draft.peerPort, draft.version, draft.phase),
             List.of(
-                    Field.required("clientPort", "The port for clients.", Codecs.INTEGER, StoreRecord::clientPort, (draft, port) -> draft.clientPort = port),
-                    Field.required("peerPort", "The port for peers.", Codecs.INTEGER, StoreRecord::peerPort, (draft, port) -> draft.peerPort = port),
-                    Field.optional("version", "The version that has served.", Codecs.TEXT, StoreRecord::version, (draft, version) -> draft.version = Optional.of(version)),
-                    Field.required("phase", "Creating, Restoring or Serving.", Codecs.TEXT, StoreRecord::phase, (draft, phase) -> draft.phase = phase)));
+                    Field.required(
+                            "clientPort",
+                            "The port for clients.",
+                            Codecs.INTEGER,
+                            StoreRecord::clientPort,
+                            (draft, port) -> draft.clientPort = port),
+                    Field.required(
+                            "peerPort",
+                            "The port for peers.",
+                            Codecs.INTEGER,
+                            StoreRecord::peerPort,
+                            (draft, port) -> draft.peerPort = port),
+                    Field.optional(
+                            "version",
+                            "The version that has served.",
+                            Codecs.TEXT,
+                            StoreRecord::version,
+                            (draft, version) -> draft.version = Optional.of(version)),
+                    Field.required(
+                            "phase",
+                            "Creating, Restoring or Serving.",
+                            Codecs.TEXT,
+                            StoreRecord::phase,
+                            (draft, phase) -> draft.phase = phase)));
 
     private static final class Draft {
         private int clientPort;

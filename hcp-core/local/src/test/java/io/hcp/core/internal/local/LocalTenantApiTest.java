@@ -41,9 +41,7 @@ class LocalTenantApiTest {
     void makeApi() {
         Clock clock = Clock.systemUTC();
         certificates = new LocalCertificates(
-                "acme",
-                new TenantLayout(directory),
-                TestDataStores.in(directory, Connectors.NONE, clock));
+                "acme", new TenantLayout(directory), TestDataStores.in(directory, Connectors.NONE, clock));
         api = new LocalTenantApi("acme", new TenantClient(certificates::load, clock), certificates);
     }
 

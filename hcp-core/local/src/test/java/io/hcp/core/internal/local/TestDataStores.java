@@ -1,11 +1,12 @@
 package io.hcp.core.internal.local;
+
 import io.hcp.core.internal.component.ComponentResolver;
-import java.time.Clock;
-import java.util.Random;
 import io.hcp.core.internal.component.ResolverSettings;
-import java.nio.file.Path;
-import java.util.Map;
 import io.hcp.core.internal.datastore.Connectors;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.Map;
+import java.util.Random;
 
 /** Opens the datastores of a data directory for tests that start no process. */
 final class TestDataStores {

@@ -1,15 +1,16 @@
 package io.hcp.core.internal.spec.form;
-import io.hcp.core.internal.spec.form.pod.PodSchemas;
+
 import io.hcp.api.model.EtcdProfile;
-import java.util.stream.Stream;
-import io.hcp.core.internal.spec.value.EtcdVersions;
-import java.util.function.Function;
-import io.hcp.core.internal.spec.codec.ObjectCodec;
-import java.util.List;
 import io.hcp.api.model.ManagedEtcd;
 import io.hcp.core.internal.spec.codec.Codecs;
-import io.hcp.core.internal.spec.codec.Schema;
 import io.hcp.core.internal.spec.codec.Field;
+import io.hcp.core.internal.spec.codec.ObjectCodec;
+import io.hcp.core.internal.spec.codec.Schema;
+import io.hcp.core.internal.spec.form.pod.PodSchemas;
+import io.hcp.core.internal.spec.value.EtcdVersions;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The fields of {@code spec.managedEtcd} in a DataStore. Most are those of a tenant's own etcd. */
 final class ManagedEtcdSchema {

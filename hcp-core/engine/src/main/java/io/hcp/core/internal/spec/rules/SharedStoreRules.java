@@ -31,7 +31,7 @@ public final class SharedStoreRules {
         name("metadata.name", store.name(), problems);
         List<String> sorts = Stream.of(
                         store.etcd().map(etcd -> "etcd"),
- store.managedEtcd().map(etcd -> "managedEtcd"),
+                        store.managedEtcd().map(etcd -> "managedEtcd"),
                         store.postgresql().map(server -> "postgresql"),
                         store.cloudNativePg().map(cluster -> "cloudNativePg"))
                 .flatMap(Optional::stream)

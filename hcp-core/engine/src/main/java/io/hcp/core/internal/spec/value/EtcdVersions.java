@@ -1,6 +1,7 @@
 package io.hcp.core.internal.spec.value;
-import java.util.regex.Matcher;
+
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Compares the versions of a shared etcd. */

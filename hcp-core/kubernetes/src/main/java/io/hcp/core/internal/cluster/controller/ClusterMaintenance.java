@@ -1,5 +1,4 @@
 package io.hcp.core.internal.cluster.controller;
-import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.credentials.CredentialReconciler;
@@ -17,6 +16,7 @@ import io.hcp.core.internal.cluster.operation.ChangeRequests;
 import io.hcp.core.internal.cluster.operation.Requests;
 import io.hcp.core.internal.cluster.provisioning.TenantInspector;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.ObservedChanges;
 import io.hcp.core.internal.cluster.state.ProvidedSecrets;
 import io.hcp.core.internal.cluster.view.DeploymentView;
@@ -360,7 +360,9 @@ public final class ClusterMaintenance implements MaintainedBackend {
 
         private static Optional<String> tenant(ClusterObject object) {
             return object.label(ObjectMetadata.TENANT_LABEL)
-                .filter(name -> new TenantNames(object.namespace(), name).dataStore().isEmpty());
+                    .filter(name -> new TenantNames(object.namespace(), name)
+                            .dataStore()
+                            .isEmpty());
         }
 
         /** Notifies the listener on another thread, since the caller must not block. */

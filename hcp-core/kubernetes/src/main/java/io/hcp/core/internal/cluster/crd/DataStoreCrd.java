@@ -48,12 +48,14 @@ final class DataStoreCrd {
         return spec.rule(
                         "has(self.managedEtcd) == has(oldSelf.managedEtcd)",
                         "managedEtcd cannot be added or removed; create a DataStore with another name, and drain this one into it")
-                .at("managedEtcd", etcd -> etcd.rule(
-                                "self.?members.orValue(3) >= oldSelf.?members.orValue(3)",
-                                "etcd members can be added, but not removed")
-                        .rule(
-                                "self.?storage.?storageClassName.orValue('') in [oldSelf.?storage.?storageClassName.orValue('')]",
-                                "storage.storageClassName is immutable; for another class, create another DataStore and drain this one"));
+                .at(
+                        "managedEtcd",
+                        etcd -> etcd.rule(
+                                        "self.?members.orValue(3) >= oldSelf.?members.orValue(3)",
+                                        "etcd members can be added, but not removed")
+                                .rule(
+                                        "self.?storage.?storageClassName.orValue('') in [oldSelf.?storage.?storageClassName.orValue('')]",
+                                        "storage.storageClassName is immutable; for another class, create another DataStore and drain this one"));
     }
 
     private static Schema status() {
@@ -71,7 +73,8 @@ final class DataStoreCrd {
                 "volumes",
                 Schema.of("array")
                         .with("items", Schema.of("string"))
-                        .withDescription("UIDs of the PersistentVolumeClaims of a managed etcd that are known to have its data."));
+                        .withDescription(
+                                "UIDs of the PersistentVolumeClaims of a managed etcd that are known to have its data."));
         status.put(
                 "checkedAt",
                 Schema.of("string")

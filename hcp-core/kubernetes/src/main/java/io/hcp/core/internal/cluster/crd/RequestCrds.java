@@ -45,14 +45,18 @@ final class RequestCrds {
                 "digest",
                 TEXT.withDescription("SHA-256 digest of the file. A file with a different digest is not restored."));
         status.put("takenAt", moment("Time at which the snapshot was taken."));
-        status.put("tenantId", TEXT.withDescription("ID of the tenant. For a managed etcd, an ID that changes when it starts on new volumes."));
+        status.put(
+                "tenantId",
+                TEXT.withDescription(
+                        "ID of the tenant. For a managed etcd, an ID that changes when it starts on new volumes."));
         status.put("version", TEXT.withDescription("Kubernetes version of the tenant when the snapshot was taken."));
         status.put("objects", count("Number of objects in the snapshot."));
         status.put("bytes", count("Total size of the objects in bytes, before compression and encryption."));
         return asked(
                 "TenantSnapshot",
                 "A one-time snapshot of a tenant's data, or of a whole shared etcd. Deleting this object does not delete the snapshot file.",
-                once(Schema.fields(spec, List.of("recipient")).rule("has(self.tenant) != has(self.dataStore)", "set either tenant or dataStore")),
+                once(Schema.fields(spec, List.of("recipient"))
+                        .rule("has(self.tenant) != has(self.dataStore)", "set either tenant or dataStore")),
                 status,
                 Crds.column("Taken", "string", ".status.takenAt"),
                 Crds.column("Objects", "integer", ".status.objects"));
@@ -106,7 +110,9 @@ final class RequestCrds {
                         .rule(
                                 "has(self.tenantSelector) ? has(self.upgrade) && !has(self.tenant) : has(self.tenant) != has(self.dataStore)",
                                 "set tenant, or for an upgrade either tenant or tenantSelector")
-                        .rule("!has(self.dataStore) || self.?restore.?snapshot.hasValue()", "set dataStore only to restore a snapshot")),
+                        .rule(
+                                "!has(self.dataStore) || self.?restore.?snapshot.hasValue()",
+                                "set dataStore only to restore a snapshot")),
                 status);
     }
 
@@ -193,7 +199,8 @@ final class RequestCrds {
                 Schema.of("array")
                         .with("items", Schema.label(40))
                         .with("x-kubernetes-list-type", "set")
-                        .withDescription("Names of the DataStores to take snapshots of, each with all its tenants. They must be etcd."));
+                        .withDescription(
+                                "Names of the DataStores to take snapshots of, each with all its tenants. They must be etcd."));
         Map<String, Schema> status = new LinkedHashMap<>();
         status.put("overdue", count("Number of tenants that have had no snapshot for one and a half intervals."));
         status.put(

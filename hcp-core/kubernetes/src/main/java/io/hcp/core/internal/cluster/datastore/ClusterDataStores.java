@@ -1,10 +1,7 @@
 package io.hcp.core.internal.cluster.datastore;
-import java.util.function.Consumer;
-import java.net.URI;
-import io.hcp.api.Installation.Change;
-import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.Condition;
+import io.hcp.api.Installation.Change;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
@@ -26,15 +23,18 @@ import io.hcp.core.internal.cluster.state.ProvidedSecrets;
 import io.hcp.core.internal.cluster.state.StoreLookup;
 import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.datastore.StoreAccess;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.time.Time;
 import io.hcp.pki.DataStoreAuthority;
+import java.net.URI;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**

@@ -1,5 +1,4 @@
 package io.hcp.core.internal.cluster.datastore;
-import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.Condition;
 import io.hcp.api.Condition.Status;
@@ -14,6 +13,7 @@ import io.hcp.core.internal.cluster.gateway.UnderCluster.Following;
 import io.hcp.core.internal.cluster.gateway.Watcher;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.status.StatusConditions;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.sharing.SharedStores;
 import io.hcp.core.internal.time.Time;
@@ -289,7 +289,10 @@ public final class DataStoreReconciler implements Watcher, AutoCloseable {
 
     private ClusterObject with(ClusterObject store, Condition ready, List<Condition> others) {
         Instant now = time.instant();
-        return store.with(new StatusConditions(store, generation(store), now).ofDataStore(ready, others), STATUS, "conditions")
+        return store.with(
+                        new StatusConditions(store, generation(store), now).ofDataStore(ready, others),
+                        STATUS,
+                        "conditions")
                 .with(generation(store), STATUS, GENERATION)
                 .with(tenants(store), STATUS, TENANTS)
                 .with(now.truncatedTo(ChronoUnit.SECONDS).toString(), STATUS, CHECKED);

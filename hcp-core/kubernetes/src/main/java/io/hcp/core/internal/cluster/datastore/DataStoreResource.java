@@ -102,7 +102,8 @@ public record DataStoreResource(ClusterObject object) {
     public DataStoreResource withCluster() {
         return hasCluster()
                 ? this
-                : with(Stream.concat(finalizers().stream(), Stream.of(clusterFinalizer())).toList());
+                : with(Stream.concat(finalizers().stream(), Stream.of(clusterFinalizer()))
+                        .toList());
     }
 
     /** Returns this DataStore without the finalizer for its PostgreSQL cluster or etcd. */

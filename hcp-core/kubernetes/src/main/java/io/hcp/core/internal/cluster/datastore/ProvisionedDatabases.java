@@ -1,17 +1,15 @@
 package io.hcp.core.internal.cluster.datastore;
-import io.hcp.api.etcd.EtcdClient;
-import io.hcp.core.internal.cluster.datastore.etcd.ManagedEtcds;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.CloudNativePg;
 import io.hcp.api.model.DataStore;
 import io.hcp.core.internal.cluster.datastore.cnpg.DatabaseClusters;
 import io.hcp.core.internal.cluster.datastore.cnpg.DatabaseLifecycle;
 import io.hcp.core.internal.cluster.datastore.cnpg.MajorUpgrade;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.DatabaseObjects;
+import io.hcp.core.internal.cluster.datastore.etcd.ManagedEtcds;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
@@ -21,12 +19,17 @@ import io.hcp.core.internal.time.Time;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Manages the PostgreSQL and etcd clusters that the library creates for DataStores. */
 record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time time, StoreAccess access) {
     void make(DataStore spec) {
         if (spec.managedEtcd().isPresent()) {
-            withEtcd(spec, (lease, stored) -> etcds().make(lease, stored.spec(), !stored.tenants().isEmpty()));
+            withEtcd(
+                    spec,
+                    (lease, stored) ->
+                            etcds().make(lease, stored.spec(), !stored.tenants().isEmpty()));
         }
         spec.cloudNativePg().ifPresent(desired -> {
             try (Lease lease = objects.acquire(spec.name())) {

@@ -1,5 +1,4 @@
 package io.hcp.core.internal.cluster.datastore;
-import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -7,6 +6,7 @@ import io.hcp.api.model.DataStore;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.gateway.Lease;
 import java.util.List;
@@ -53,7 +53,8 @@ record StoreChange(
                     throw new HcpException(
                             ErrorKind.BLOCKED,
                             "deleting the datastore would delete its "
- + (before.get().hasManagedEtcd() ? "etcd" : "PostgreSQL cluster") + ", which holds the retained data of "
+                                    + (before.get().hasManagedEtcd() ? "etcd" : "PostgreSQL cluster")
+                                    + ", which holds the retained data of "
                                     + String.join(", ", tenants),
                             "apply these tenants again with their tenantId, and move them to another datastore with a snapshot;"
                                     + " to discard a tenant's data instead, remove its finalizer from the"

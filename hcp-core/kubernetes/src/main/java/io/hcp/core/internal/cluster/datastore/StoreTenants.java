@@ -1,12 +1,11 @@
 package io.hcp.core.internal.cluster.datastore;
-import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.sharing.StoreCheck;

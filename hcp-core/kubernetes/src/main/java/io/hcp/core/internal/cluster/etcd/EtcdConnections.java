@@ -1,22 +1,18 @@
 package io.hcp.core.internal.cluster.etcd;
-import io.hcp.core.internal.cluster.members.MemberConnections;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
-import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdIdentity;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.gateway.Pods;
+import io.hcp.core.internal.cluster.members.MemberConnections;
 import io.hcp.core.internal.cluster.rollout.Diagnosis;
 import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.KeySpace;
@@ -28,12 +24,9 @@ import io.hcp.pki.Credential;
 import io.hcp.pki.TenantPki;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 
 /**
  * Opens connections to a tenant's datastore. A dedicated etcd is reached through a port-forward, and a shared datastore
@@ -49,8 +42,8 @@ public record EtcdConnections(
         ClusterDataStores stores) {
     private static final String USER = "hcp-maintainer";
     private static final Duration CERTIFICATE_LIFETIME = Duration.ofHours(1);
-    
-/**
+
+    /**
      * Returns connections that reject every request once the lease is lost. Use them for anything that deletes data.
      */
     public EtcdConnections holding(Lease lease) {
@@ -68,9 +61,10 @@ public record EtcdConnections(
         Optional<StorePart> part = StorePart.of(stores, tenant);
         return part.isPresent()
                 ? part.get().keys(work::apply)
-                : members().query(
-                        workloads.readyMembers(),
-                        (etcd, endpoints) -> work.apply(new TenantKeys(etcd.keys(), KeySpace.DEDICATED)));
+                : members()
+                        .query(
+                                workloads.readyMembers(),
+                                (etcd, endpoints) -> work.apply(new TenantKeys(etcd.keys(), KeySpace.DEDICATED)));
     }
 
     /** Returns the connections to the members of a dedicated etcd. */

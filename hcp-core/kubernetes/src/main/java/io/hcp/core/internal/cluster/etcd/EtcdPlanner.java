@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.etcd;
-import io.hcp.core.internal.cluster.members.ObservedMembers;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;

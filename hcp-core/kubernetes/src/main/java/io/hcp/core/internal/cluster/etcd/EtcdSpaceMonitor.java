@@ -66,8 +66,9 @@ public record EtcdSpaceMonitor(
         if (resource.known().filter(TenantResource::isBootstrapped).isPresent() && PodTopology.members(spec) > 0) {
             try {
                 List<PodView> members = workloads.readyMembers();
-                EtcdSpace space =
-                        connections.members().query(members, (etcd, endpoints) -> EtcdSpace.of(etcd, endpoints, quota(spec)));
+                EtcdSpace space = connections
+                        .members()
+                        .query(members, (etcd, endpoints) -> EtcdSpace.of(etcd, endpoints, quota(spec)));
                 latest.set(Optional.of(new EtcdSpaceReport(
                         space,
                         reportedShortage(),
@@ -94,7 +95,8 @@ public record EtcdSpaceMonitor(
                             ? due.get()
                                     .relieved(connections
                                             .holding(context.lease())
-                                            .members().withAllMembers(
+                                            .members()
+                                            .withAllMembers(
                                                     (etcd, members) -> EtcdSpace.relieve(etcd, members, quota, time)))
                             : due.get();
                     latest.set(Optional.of(report.asReported()));

@@ -1,16 +1,15 @@
 package io.hcp.core.internal.cluster.etcd;
-import io.hcp.core.internal.cluster.members.QuorumRecovery;
-import io.hcp.core.internal.cluster.members.ObservedMembers;
-import io.hcp.core.internal.cluster.members.MemberContext;
-import io.hcp.core.internal.cluster.members.MemberJoin;
-import io.hcp.core.internal.cluster.members.EtcdRoll;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.members.EtcdRoll;
+import io.hcp.core.internal.cluster.members.MemberContext;
+import io.hcp.core.internal.cluster.members.MemberJoin;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.members.QuorumRecovery;
 import io.hcp.core.internal.cluster.plan.StepIds;
-import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rollout.ImageTrial;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
@@ -147,7 +146,8 @@ public record EtcdSteps(
                             .orElseThrow(context::changedMeanwhile);
                     List<ClusterObject> objects = context.desired().datastore();
                     context.applyAll(objects.subList(0, objects.size() - 1));
-                    // A tenant that was recreated from kept volumes has no PersistentVolumeClaim UIDs in its status yet.
+                    // A tenant that was recreated from kept volumes has no PersistentVolumeClaim UIDs in its status
+                    // yet.
                     starter.recordClaimsWithData(context.lease(), workloads.claims());
                     String evidence = recovery.isolate(members(context), claim) + "; " + addMissing(context);
                     resource.edit(context.lease(), TenantResource::recovered);

@@ -1,12 +1,13 @@
 package io.hcp.core.internal.cluster.etcd;
-import io.hcp.core.internal.cluster.render.EtcdObjects;
-import io.hcp.core.internal.gateway.Lease;
-import io.hcp.core.internal.cluster.step.StepContext;
-import io.hcp.core.internal.cluster.members.MemberContext;
-import io.hcp.core.internal.cluster.status.StatusWriter;
+
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.members.MemberContext;
+import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
+import io.hcp.core.internal.cluster.status.StatusWriter;
+import io.hcp.core.internal.cluster.step.StepContext;
+import io.hcp.core.internal.gateway.Lease;
 import java.util.List;
 
 /** Changes the members of a tenant's own etcd within a step. */

@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.etcd;
-import io.hcp.core.internal.cluster.members.ObservedMembers;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.TenantResource;

@@ -1,6 +1,4 @@
 package io.hcp.core.internal.cluster.etcd;
-import io.hcp.core.internal.cluster.members.ObservedMembers;
-import io.hcp.core.internal.cluster.members.VolumeGrowth;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.Quantity;
@@ -8,9 +6,11 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.progress.StepState;
 import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.core.internal.cluster.members.VolumeGrowth.Callbacks;
 import io.hcp.core.internal.cluster.members.VolumeGrowth.Work;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.NodeRepairs;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;

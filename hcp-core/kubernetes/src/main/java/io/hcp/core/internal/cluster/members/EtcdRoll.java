@@ -1,17 +1,15 @@
 package io.hcp.core.internal.cluster.members;
-import io.hcp.core.internal.cluster.state.WaitReporter;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
-import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.rollout.Backoff;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.OutageTolerance;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.status.ClusterJournal;
+import io.hcp.core.internal.cluster.state.WaitReporter;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.datastore.EtcdSpace;

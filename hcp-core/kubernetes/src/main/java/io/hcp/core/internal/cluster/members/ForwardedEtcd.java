@@ -1,20 +1,21 @@
 package io.hcp.core.internal.cluster.members;
+
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.Alarm;
+import io.hcp.api.etcd.EtcdAuth;
+import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdCluster;
+import io.hcp.api.etcd.EtcdKeys;
+import io.hcp.api.etcd.Member;
+import io.hcp.api.etcd.MemberStatus;
+import io.hcp.core.internal.cluster.gateway.Pods;
+import java.io.OutputStream;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.io.OutputStream;
 import java.util.function.UnaryOperator;
-import io.hcp.api.etcd.EtcdClient;
-import io.hcp.api.etcd.Alarm;
-import io.hcp.api.error.HcpException;
-import io.hcp.api.error.ErrorKind;
-import io.hcp.api.etcd.MemberStatus;
-import io.hcp.api.etcd.EtcdKeys;
-import java.util.List;
-import io.hcp.api.etcd.EtcdAuth;
-import io.hcp.api.etcd.Member;
-import io.hcp.core.internal.cluster.gateway.Pods;
 
 /**
  * An etcd client that reaches the members through port-forwards, and closes them with itself.

@@ -1,22 +1,23 @@
 package io.hcp.core.internal.cluster.members;
-import io.hcp.core.internal.gateway.Lease;
-import java.time.Duration;
-import io.hcp.core.internal.datastore.Connectors;
-import io.hcp.api.etcd.EtcdAddress;
-import java.util.function.Supplier;
-import java.net.URI;
-import io.hcp.api.etcd.EtcdClient;
-import java.util.Map;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.function.Function;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.EtcdAddress;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.datastore.Connectors;
+import io.hcp.core.internal.gateway.Lease;
+import java.net.URI;
+import java.time.Duration;
 import java.util.LinkedHashMap;
-import io.hcp.core.internal.blueprint.PodTopology;
-import java.util.function.BiFunction;
-import io.hcp.api.error.HcpException;
 import java.util.List;
-import io.hcp.core.internal.cluster.gateway.Pods;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Connects to the ready members of an etcd through port-forwards. That works wherever this process runs, because the
@@ -81,7 +82,11 @@ public record MemberConnections(
      * do. Members that a restore may still be filling do not count. The caller closes the client.
      */
     public EtcdClient open() {
-        return open(workloads.readyMembers().stream().filter(pod -> !ObservedMembers.isSeeded(pod)).toList(), address);
+        return open(
+                workloads.readyMembers().stream()
+                        .filter(pod -> !ObservedMembers.isSeeded(pod))
+                        .toList(),
+                address);
     }
 
     private ForwardedEtcd open(List<PodView> members, Function<List<URI>, EtcdAddress> settings) {

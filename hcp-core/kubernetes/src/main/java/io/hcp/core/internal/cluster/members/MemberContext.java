@@ -1,9 +1,10 @@
 package io.hcp.core.internal.cluster.members;
+
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.gateway.Lease;
-import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.hcp.core.internal.cluster.form.Models;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import java.util.List;
 
 /** What a change of etcd's members needs from the tenant or DataStore that owns the etcd, while it holds its Lease. */

@@ -8,12 +8,9 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
-import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.cluster.render.TenantNames;
-import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.step.StepContext;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,11 +25,7 @@ import java.util.function.Function;
  * started with the flags for joining a cluster, and is promoted once it has caught up.
  */
 public record MemberJoin(
-        TenantNames names,
-        TenantWorkloads workloads,
-        MemberConnections connections,
-        EtcdRoll roll,
-        MemberWait waits) {
+        TenantNames names, TenantWorkloads workloads, MemberConnections connections, EtcdRoll roll, MemberWait waits) {
     /**
      * The timeout for a membership change. etcd rejects such a change until its members have been connected for 5
      * seconds.
@@ -44,7 +37,8 @@ public record MemberJoin(
      * ready and voting by itself is left alone.
      */
     public String replace(MemberContext context) {
-        List<String> claims = VolumeClaims.of(workloads.claims(), context.recordedVolumes()).renewed();
+        List<String> claims =
+                VolumeClaims.of(workloads.claims(), context.recordedVolumes()).renewed();
         EtcdObjects rendered = context.etcd(context.members());
         ClusterObject statefulSet = context.statefulSet();
         List<String> replaced = new ArrayList<>();
@@ -68,9 +62,8 @@ public record MemberJoin(
     public String add(MemberContext context, Runnable afterEach) {
         int desired = context.members();
         repairSingleMember(context);
-        List<String> withData = VolumeClaims.of(
-                        workloads.claims(), context.recordedVolumes())
-                .preexisting();
+        List<String> withData =
+                VolumeClaims.of(workloads.claims(), context.recordedVolumes()).preexisting();
         // Only one of two members has data. It has a quorum only if the other member was still a learner. The planner
         // cannot know that, so wait until the member with data is ready.
         if (withData.size() == 1 && members() == 2) {

@@ -1,5 +1,4 @@
 package io.hcp.core.internal.cluster.members;
-import io.hcp.core.internal.cluster.state.WaitReporter;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
@@ -11,7 +10,7 @@ import io.hcp.core.internal.cluster.rollout.Backoff;
 import io.hcp.core.internal.cluster.rollout.PodDiagnostics;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.status.ClusterJournal;
+import io.hcp.core.internal.cluster.state.WaitReporter;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Poller;
@@ -25,11 +24,7 @@ import java.util.function.Supplier;
  * status.
  */
 public record MemberWait(
-        UnderCluster cluster,
-        Time time,
-        TenantWorkloads workloads,
-        WaitReporter reporter,
-        PodDiagnostics diagnostics) {
+        UnderCluster cluster, Time time, TenantWorkloads workloads, WaitReporter reporter, PodDiagnostics diagnostics) {
     /** The time a member gets to copy all data from the others. */
     static final Duration COPY_LIMIT = Duration.ofMinutes(10);
 
@@ -55,7 +50,8 @@ public record MemberWait(
                 member,
                 "the other members are added once it is ready. If it is waiting for members whose volumes are lost, continue without them: "
                         + annotate + names.claim(member)
-                        + ". If its own volume is empty, put another claim in the annotation, or restore the " + names.ownerKind() + " from a snapshot");
+                        + ". If its own volume is empty, put another claim in the annotation, or restore the "
+                        + names.ownerKind() + " from a snapshot");
     }
 
     void requireReady(String member, String advice) {

@@ -80,5 +80,4 @@ public record ObservedMembers(StatefulSetView set) {
                         || members.filter(found -> found.set().isReady() || (desired > 1 && found.mayNeedRecovery()))
                                 .isPresent());
     }
-
 }

@@ -1,12 +1,8 @@
 package io.hcp.core.internal.cluster.members;
 
-import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
-import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.status.StatusWriter;
-import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.gateway.Lease;
 import java.time.Duration;
 import java.util.List;
@@ -15,10 +11,7 @@ import java.util.List;
  * Recovers etcd from a single member after a majority has lost its data. Skips the phases that an earlier attempt
  * completed, because members that have joined since may have newer data.
  */
-public record QuorumRecovery(
-        TenantWorkloads workloads,
-        EtcdRoll roll,
-        MemberWait waits) {
+public record QuorumRecovery(TenantWorkloads workloads, EtcdRoll roll, MemberWait waits) {
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** Makes the member that uses the PersistentVolumeClaim {@code claim} the only member of the etcd cluster. */
@@ -27,9 +20,8 @@ public record QuorumRecovery(
         int desired = context.members();
         String survivor = workloads.names().memberOf(claim);
         EtcdObjects etcd = context.etcd(VolumeClaims.ordinal(claim) + 1);
-        boolean othersAreEmpty = VolumeClaims.of(
-                        workloads.claims(), context.recordedVolumes())
-                .lackQuorum(desired);
+        boolean othersAreEmpty =
+                VolumeClaims.of(workloads.claims(), context.recordedVolumes()).lackQuorum(desired);
         if (!waits.becomesReady(survivor)
                 && (othersAreEmpty || (desired > 1 && workloads.readyMembers().isEmpty()))) {
             context.apply(etcd.surviving());
@@ -56,10 +48,9 @@ public record QuorumRecovery(
      */
     private void abandonOthers(MemberContext context, String claim, String survivor) {
         waits.requireSurvivor(survivor);
-        context.replaceVolumes(
-                workloads.claims().stream()
-                        .filter(found -> found.name().equals(claim))
-                        .toList());
+        context.replaceVolumes(workloads.claims().stream()
+                .filter(found -> found.name().equals(claim))
+                .toList());
         removeOthers(context.lease(), claim, survivor);
     }
     /**

@@ -1,10 +1,9 @@
 package io.hcp.core.internal.cluster.operation;
-import java.util.List;
-import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 
 import io.hcp.api.Operation;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
@@ -17,6 +16,7 @@ import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -140,13 +140,14 @@ record RequestedRestore(UnderCluster cluster, Time time, RequestHandler requestH
         if (done.stream().anyMatch(earlier -> earlier.startsWith(sameRequest))) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
-                    "datastore \"%s\" was already restored by a TenantOperation with the same name and spec".formatted(store),
+                    "datastore \"%s\" was already restored by a TenantOperation with the same name and spec"
+                            .formatted(store),
                     "to restore again and overwrite the data written since then, create a TenantOperation with a different name");
         }
         withSnapshot(
                 request,
-                (file, identity, digest) ->
-                        requestHandler.restoreDataStore(store, file, identity, digest, id, () -> requirePresent(request)));
+                (file, identity, digest) -> requestHandler.restoreDataStore(
+                        store, file, identity, digest, id, () -> requirePresent(request)));
     }
 
     private void restoreSnapshot(Request request, Consumer<Operation> begun, Optional<String> uid) {

@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.operation;
-import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 
 import io.hcp.api.Operation;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.deletion.LastSnapshot;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -51,7 +51,7 @@ record RequestedWork(
         if (outcome.isPresent()
                 && (isSnapshot
                         || request.dataStore().isPresent()
-|| ChangeRequests.isOne(request)
+                        || ChangeRequests.isOne(request)
                         || !outcome.get().isDone())) {
             cluster.objects().replaceStatus(lease, outcome.get().object());
             return false;
@@ -152,13 +152,21 @@ record RequestedWork(
         String recipient = request.asked("recipient").orElse("");
         if (request.dataStore().isPresent()) {
             // A schedule counts the snapshots of each ID separately, so those of an empty etcd replace none with data.
-            String id = new ClusterDataStores(cluster, time).dataId(request.dataStore().get());
+            String id = new ClusterDataStores(cluster, time)
+                    .dataId(request.dataStore().get());
             RequestHandler.WrittenStore store =
                     requestHandler.snapshotDataStore(request.dataStore().get(), recipient);
-            return Map.of("tenantId", id, "file", store.file(), "digest", store.digest(), "takenAt", store.snapshot().takenAt().toString());
+            return Map.of(
+                    "tenantId",
+                    id,
+                    "file",
+                    store.file(),
+                    "digest",
+                    store.digest(),
+                    "takenAt",
+                    store.snapshot().takenAt().toString());
         }
-        Written written = requestHandler.snapshot(
-                request.tenant(), recipient);
+        Written written = requestHandler.snapshot(request.tenant(), recipient);
         TenantSnapshot taken = written.snapshot();
         Map<String, Object> facts = new LinkedHashMap<>();
         facts.put("file", written.file());

@@ -1,9 +1,9 @@
 package io.hcp.core.internal.cluster.plan;
-import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

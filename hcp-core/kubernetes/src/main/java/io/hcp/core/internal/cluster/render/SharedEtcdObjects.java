@@ -1,33 +1,34 @@
 package io.hcp.core.internal.cluster.render;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
-import java.util.stream.Stream;
-import io.hcp.core.internal.blueprint.PodTopology;
-import java.util.Base64;
-import io.hcp.core.internal.cluster.form.Models;
-import io.fabric8.kubernetes.api.model.IntOrString;
-import io.hcp.core.internal.blueprint.BlueprintInput;
+
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import java.util.Map;
-import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
-import io.hcp.api.model.TenantControlPlane;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
-import io.hcp.core.internal.blueprint.Blueprint;
-import io.hcp.core.internal.blueprint.EncryptionState;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.TreeMap;
-import java.util.List;
-import io.hcp.core.internal.datastore.MemberCertificates;
-import io.hcp.core.internal.blueprint.SharedEtcdConfig;
-import java.util.Optional;
-import io.hcp.core.internal.spec.ManagedEtcdSpec;
-import java.nio.charset.StandardCharsets;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.pki.Credential;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
-import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
-import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.ServiceAccountBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.blueprint.Blueprint;
+import io.hcp.core.internal.blueprint.BlueprintInput;
+import io.hcp.core.internal.blueprint.EncryptionState;
+import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.blueprint.SharedEtcdConfig;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.datastore.MemberCertificates;
+import io.hcp.core.internal.spec.ManagedEtcdSpec;
+import io.hcp.pki.Credential;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Renders the etcd of a DataStore. No object has an owner reference, because the garbage collector would not wait until
@@ -148,7 +149,8 @@ public record SharedEtcdObjects(TenantNames names, ManagedEtcdSpec spec, String 
 
     /** Returns an entry of a Secret, or an empty string. */
     public static String text(ClusterObject secret, String key) {
-        return new String(Base64.getMimeDecoder().decode(secret.text("data", key).orElse("")), StandardCharsets.UTF_8);
+        return new String(
+                Base64.getMimeDecoder().decode(secret.text("data", key).orElse("")), StandardCharsets.UTF_8);
     }
 
     /** Renders the Secret of one of the DataStore's CAs. Its label keeps tenants from naming it in their specs. */

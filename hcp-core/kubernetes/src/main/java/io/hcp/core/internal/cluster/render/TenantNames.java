@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.render;
-import java.util.Optional;
-import io.hcp.core.internal.datastore.StoreServer;
 
 import io.hcp.api.model.Component;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.pki.Authority;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The names of a tenant's objects. The Secrets of the CAs and the kubeconfig follow Cluster API's naming.

@@ -1,7 +1,7 @@
 package io.hcp.core.internal.cluster.request;
-import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.core.internal.cluster.form.ShortList;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.hcp.core.internal.cluster.request;
-import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.yaml.JsonText;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +36,8 @@ public record Request(ClusterObject object) {
     /** Returns {@code spec.tenant}, or {@code STORE.datastore} if the request is about a whole datastore. */
     public String tenant() {
         return asked("tenant")
-                .or(() -> dataStore().map(store -> TenantNames.ofDataStore("", store).tenant()))
+                .or(() -> dataStore()
+                        .map(store -> TenantNames.ofDataStore("", store).tenant()))
                 .orElse("");
     }
 

@@ -1,8 +1,8 @@
 package io.hcp.core.internal.cluster.request;
-import io.hcp.core.internal.cluster.render.TenantNames;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.spec.codec.Codecs;
 import io.hcp.core.internal.spec.codec.Problems;
 import java.time.Duration;

@@ -1,6 +1,4 @@
 package io.hcp.core.internal.cluster.rollout;
-import io.hcp.core.internal.cluster.state.AppliedObjects;
-import io.hcp.core.internal.cluster.state.WaitReporter;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
@@ -9,10 +7,10 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
+import io.hcp.core.internal.cluster.state.AppliedObjects;
 import io.hcp.core.internal.cluster.state.Finding;
-import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.OutageTolerance;
-import io.hcp.core.internal.cluster.status.ClusterJournal;
+import io.hcp.core.internal.cluster.state.WaitReporter;
 import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;

@@ -1,5 +1,4 @@
 package io.hcp.core.internal.cluster.snapshot;
-import java.util.LinkedHashMap;
 
 import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -17,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,7 +115,8 @@ public final class Schedules {
         Map<String, Tenant> covered = new LinkedHashMap<>(tenants);
         covered.keySet().removeIf(name -> !schedule.isFor(name));
         schedule.dataStores()
-                .forEach(store -> covered.put(store, new Tenant(true, Optional.empty(), Optional.empty(), Optional.empty())));
+                .forEach(store ->
+                        covered.put(store, new Tenant(true, Optional.empty(), Optional.empty(), Optional.empty())));
         return covered;
     }
 

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.state;
+
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import java.util.Optional;
 

@@ -1,4 +1,5 @@
 package io.hcp.core.internal.cluster.state;
+
 import java.util.Optional;
 
 /** Shows users why a step waits. */

@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.crd;
-import io.hcp.api.model.DataStore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.DataStore;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.EgressPolicy;
 import io.hcp.api.model.ExposureType;
@@ -56,7 +56,10 @@ class PodsPermissionsTest {
             hcp.apply(SharingWorld.store(world).withName("other"));
             hcp.apply(SharingWorld.tenant("globe", "t345cdfghjkmnpqr")).awaitReady(LIMIT);
             hcp.deleteDataStore("other");
-            hcp.apply(DataStore.builder().name("managed").managedEtcd(etcd -> etcd.members(1)).build());
+            hcp.apply(DataStore.builder()
+                    .name("managed")
+                    .managedEtcd(etcd -> etcd.members(1))
+                    .build());
             hcp.deleteDataStore("managed");
         }
         SortedSet<String> used = new TreeSet<>();

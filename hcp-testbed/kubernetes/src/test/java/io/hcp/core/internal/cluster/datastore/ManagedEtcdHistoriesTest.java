@@ -1,19 +1,21 @@
 package io.hcp.core.internal.cluster.datastore;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
-import java.time.Duration;
+
 import io.hcp.api.model.DataStore;
-import java.util.SplittableRandom;
-import java.util.ArrayList;
 import io.hcp.api.model.EtcdProfile;
-import java.util.Random;
-import org.junit.jupiter.params.provider.MethodSource;
 import io.hcp.api.model.ManagedEtcd;
-import org.junit.jupiter.params.ParameterizedTest;
+import io.hcp.api.model.Quantity;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import java.util.List;
-import io.hcp.api.model.Quantity;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Random histories of changes, losses and kills of a managed etcd. No acknowledged write may be lost, and etcd must end
@@ -69,7 +71,10 @@ class ManagedEtcdHistoriesTest extends ManagedEtcdPods {
         switch (random.nextInt(7)) {
             case 0 -> change("members", profile.withMembers(Math.min(5, spec.members() + 2)));
             case 1 -> change("flags", profile.withSnapshotCount(1_000L + random.nextInt(1_000)));
-            case 2 -> change("size", profile.withStorage(profile.storage().withSize(Quantity.parse(9 + history.size() + "Gi"))));
+            case 2 ->
+                change(
+                        "size",
+                        profile.withStorage(profile.storage().withSize(Quantity.parse(9 + history.size() + "Gi"))));
             case 3 -> destroy(KINDS.get(random.nextInt(KINDS.size())) + " shared--etcd");
             case 4 -> destroy("Pod shared--etcd-" + member);
             case 5 -> {

@@ -1,35 +1,37 @@
 package io.hcp.core.internal.cluster.datastore;
-import io.hcp.testbed.fake.FakeUnderCluster;
-import io.hcp.testbed.fake.Crashed;
-import io.hcp.api.error.HcpException;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import io.hcp.api.model.TenantControlPlane;
-import java.io.IOException;
-import io.hcp.testbed.contract.ContractEtcd;
+
+import io.hcp.api.error.HcpException;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.api.etcd.EtcdKeys;
 import io.hcp.api.etcd.KeyRange;
+import io.hcp.api.etcd.KeyValue;
+import io.hcp.api.etcd.Octets;
+import io.hcp.api.model.DataStore;
+import io.hcp.api.model.ManagedEtcd;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.DataStoreFile;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.SnapshotKey;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.testbed.cluster.SharingWorld;
+import io.hcp.testbed.contract.ContractEtcd;
+import io.hcp.testbed.fake.Crashed;
+import io.hcp.testbed.fake.FakeEtcd;
+import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.InMemoryPods;
+import io.hcp.testbed.fake.UnderWorld;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.util.function.Consumer;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import io.hcp.core.DataStoreFile;
-import io.hcp.api.etcd.EtcdKeys;
-import io.hcp.testbed.fake.FakeEtcd;
-import java.nio.file.Path;
-import io.hcp.testbed.fake.InMemoryPods;
-import io.hcp.api.etcd.EtcdClient;
-import io.hcp.testbed.fake.UnderWorld;
-import io.hcp.api.etcd.Octets;
-import java.time.Duration;
-import io.hcp.testbed.cluster.SharingWorld;
-import io.hcp.api.model.DataStore;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.io.UncheckedIOException;
-import io.hcp.api.model.ManagedEtcd;
-import io.hcp.core.SnapshotKey;
 import java.util.SortedMap;
-import io.hcp.core.internal.cluster.view.PodView;
-import io.hcp.api.etcd.KeyValue;
+import java.util.function.Consumer;
 
 /** Base class for tests of datastore {@code shared}, a managed etcd in the simulated under cluster. */
 abstract class ManagedEtcdPods {
@@ -120,7 +122,8 @@ abstract class ManagedEtcdPods {
         Path file = directory.resolve("shared.age");
         with(hcp -> {
             try {
-                var unused = hcp.dataStore("shared").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
+                var unused =
+                        hcp.dataStore("shared").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -1,30 +1,30 @@
 package io.hcp.core.internal.cluster.datastore;
-import java.util.stream.Stream;
-import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.model.DataStoreProfile;
-import java.time.Duration;
-import io.hcp.testbed.cluster.MaintainedPods;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Tag;
-import java.util.stream.IntStream;
-import java.io.IOException;
-import io.hcp.core.HostedControlPlanes;
-import java.util.function.Consumer;
-import java.nio.file.Files;
-import io.hcp.core.DataStoreFile;
-import java.nio.file.Path;
-import io.hcp.testbed.fake.Crashed;
-import io.hcp.testbed.fake.FakeUnderCluster;
-import io.hcp.testbed.fake.InMemoryPods;
-import org.junit.jupiter.api.Test;
-import io.hcp.testbed.fake.UnderWorld;
+
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.DataStoreProfile;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.DataStoreFile;
+import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.testbed.cluster.MaintainedPods;
+import io.hcp.testbed.fake.FakeUnderCluster;
+import io.hcp.testbed.fake.UnderWorld;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.SortedMap;
-import io.hcp.core.internal.cluster.view.PodView;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A managed etcd loses volumes, is restored, or its maintainer is killed. */
@@ -60,7 +60,8 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
         loseVolume(2);
 
         assertThatThrownBy(() -> apply(store(3)))
-                .hasMessageContaining("kubectl annotate datastores.hcp.io shared hcp.io/recover-from=data-shared--etcd-1");
+                .hasMessageContaining(
+                        "kubectl annotate datastores.hcp.io shared hcp.io/recover-from=data-shared--etcd-1");
         annotate("DataStore shared", "hcp.io/recover-from", "data-shared--etcd-1");
         apply(store(3));
 
@@ -82,7 +83,8 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
         loseVolume(0);
 
         assertThatThrownBy(() -> apply(store(1)))
-                .hasMessageContaining("kubectl annotate --overwrite secret shared--etcd-ca hcp.io/etcd-phase=Discarded");
+                .hasMessageContaining(
+                        "kubectl annotate --overwrite secret shared--etcd-ca hcp.io/etcd-phase=Discarded");
         assertThat(members()).noneMatch(PodView::isReady);
 
         annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Discarded");
@@ -217,11 +219,12 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
 
     @Test
     void create_killedAfterAnyWrite_isFinishedByTheNextApply() {
-        killAfterWrites(() -> world = new UnderWorld(), hcp -> hcp.sharedDataStores().apply(store(3)), () -> {
-            apply(store(3));
-            assertSettled(store(3));
-            assertThat(etcd().users()).containsOnlyKeys("root");
-        });
+        killAfterWrites(
+                () -> world = new UnderWorld(), hcp -> hcp.sharedDataStores().apply(store(3)), () -> {
+                    apply(store(3));
+                    assertSettled(store(3));
+                    assertThat(etcd().users()).containsOnlyKeys("root");
+                });
     }
 
     @Test
@@ -258,7 +261,7 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
         for (int write = 1; killed; write += STRIDE) {
             before.run();
             killed = killAfter(write, work);
-assertThatCode(after::run).as("write %d", write).doesNotThrowAnyException();
+            assertThatCode(after::run).as("write %d", write).doesNotThrowAnyException();
         }
     }
 }

@@ -1,32 +1,34 @@
 package io.hcp.core.internal.cluster.datastore;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Tag;
-import io.hcp.api.model.TenantControlPlane;
-import java.util.stream.Stream;
-import io.hcp.api.model.DeletionPolicy;
-import io.hcp.api.etcd.KeyRange;
-import java.util.function.Consumer;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.List;
-import io.hcp.testbed.cluster.MaintainedPods;
-import java.util.Set;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import io.hcp.api.etcd.Octets;
-import java.time.Duration;
-import io.hcp.api.error.Problem;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
 import io.hcp.api.error.InvalidSpecException;
-import io.hcp.api.model.EtcdProfile;
-import io.hcp.api.model.DataStore;
-import java.util.Map;
-import java.util.HashSet;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.SortedMap;
-import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.api.error.Problem;
+import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
+import io.hcp.api.etcd.Octets;
+import io.hcp.api.model.DataStore;
+import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.EtcdProfile;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.testbed.cluster.MaintainedPods;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life of a shared etcd that the library runs. */
 class PodsManagedEtcdTest extends ManagedEtcdPods {
@@ -58,7 +60,8 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         assertThat(seeded)
                 .containsExactlyInAnyOrder("--trusted-ca-file=ca-bundle.crt", "--peer-trusted-ca-file=ca-bundle.crt");
         assertThat(trust(members().get(0).object()))
-                .containsExactlyInAnyOrder("--trusted-ca-file=client-ca-bundle.crt", "--peer-trusted-ca-file=ca-bundle.crt");
+                .containsExactlyInAnyOrder(
+                        "--trusted-ca-file=client-ca-bundle.crt", "--peer-trusted-ca-file=ca-bundle.crt");
         assertThat(object("Secret shared--etcd-0").text("data", "pki.etcd.ca-bundle.crt"))
                 .isEqualTo(object("Secret shared--etcd-ca").text("data", "tls.crt"));
     }
@@ -161,11 +164,12 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         apply(store(etcd -> etcd.version("3.7.3")));
         SortedMap<String, ClusterObject> before = world.objects();
 
-        refusedChanges().forEach((change, field) -> assertThat(
-                        catchThrowableOfType(InvalidSpecException.class, () -> apply(change))
-                                .problems())
-                .extracting(Problem::path)
-                .containsExactly(field));
+        refusedChanges()
+                .forEach((change, field) -> assertThat(
+                                catchThrowableOfType(InvalidSpecException.class, () -> apply(change))
+                                        .problems())
+                        .extracting(Problem::path)
+                        .containsExactly(field));
 
         assertThat(world.objects()).isEqualTo(before);
     }
@@ -214,7 +218,8 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         assertThat(stored(ACME)).containsExactly("one");
 
         create(own.withDataStore(d -> d.moveFrom("shared")));
-        assertThat(world.ownEtcd("acme-etcd").entries(KeyRange.below("/registry/pods/"))).hasSize(1);
+        assertThat(world.ownEtcd("acme-etcd").entries(KeyRange.below("/registry/pods/")))
+                .hasSize(1);
     }
 
     @Test
@@ -223,7 +228,8 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         apply(store(3));
         TenantControlPlane retained = ACME.withLifecycle(life -> life.deletionPolicy(DeletionPolicy.RETAIN));
         create(retained);
-        assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().delete("shared"))).hasMessageContaining("is used by [acme]");
+        assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().delete("shared")))
+                .hasMessageContaining("is used by [acme]");
 
         with(hcp -> hcp.delete("acme").await(LIMIT));
         assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().delete("shared")))

@@ -1,27 +1,28 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import java.util.Optional;
-import java.time.Duration;
-import java.util.Set;
-import java.util.function.UnaryOperator;
-import io.hcp.core.internal.cluster.members.MemberConnections;
-import io.hcp.core.internal.datastore.EtcdFounding;
-import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.cluster.view.PodView;
-import io.hcp.core.internal.gateway.Lease;
-import io.hcp.core.internal.cluster.render.EtcdObjects;
-import java.util.stream.Stream;
-import io.hcp.core.internal.cluster.form.Models;
-import java.util.function.Consumer;
+
 import io.hcp.api.error.ErrorKind;
-import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.gateway.ClusterObjects;
-import java.time.Clock;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.List;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.members.MemberConnections;
+import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.datastore.EtcdFounding;
+import io.hcp.core.internal.gateway.Lease;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Starts an empty etcd for a DataStore, in place of any earlier one. The new etcd refuses tenants until its pods get
@@ -49,8 +50,12 @@ record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections c
             return true;
         });
         Set<String> ready = context.workloads().readyClaims();
-        context.replaceVolumes(context.workloads().claims().stream().filter(claim -> ready.contains(claim.name())).toList());
-        context.record(state -> done.apply(state).withDataId(String.valueOf(first)).serving(context.rendered().spec()));
+        context.replaceVolumes(context.workloads().claims().stream()
+                .filter(claim -> ready.contains(claim.name()))
+                .toList());
+        context.record(state -> done.apply(state)
+                .withDataId(String.valueOf(first))
+                .serving(context.rendered().spec()));
     }
 
     /** Waits for a quorum, and briefly for the other members. A restore must not fail because a node is lost. */
@@ -58,7 +63,14 @@ record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections c
         watch.awaitEtcd(statefulSet, StatefulSetView::hasQuorum, watch.deadline());
         Optional<ClusterObject> unused = watch.cluster()
                 .objects()
-                .await(Kind.STATEFUL_SET, statefulSet.name(), Optional.empty(), STRAGGLERS, set -> set.map(StatefulSetView::new).filter(StatefulSetView::isReady).isPresent());
+                .await(
+                        Kind.STATEFUL_SET,
+                        statefulSet.name(),
+                        Optional.empty(),
+                        STRAGGLERS,
+                        set -> set.map(StatefulSetView::new)
+                                .filter(StatefulSetView::isReady)
+                                .isPresent());
     }
 
     /** Deletes the members and their volumes, and waits until they are gone. */

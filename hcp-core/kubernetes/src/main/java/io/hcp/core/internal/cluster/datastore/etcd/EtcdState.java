@@ -1,15 +1,16 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import io.hcp.core.internal.spec.ManagedEtcdSpec;
-import io.hcp.core.internal.spec.form.Documents;
+
 import io.hcp.api.model.DataStore;
-import io.hcp.core.internal.spec.form.DataStoreSchema;
-import java.util.List;
-import java.util.stream.Collectors;
-import java.util.Optional;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.blueprint.Blueprint;
-import java.util.stream.Stream;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.spec.ManagedEtcdSpec;
+import io.hcp.core.internal.spec.form.DataStoreSchema;
+import io.hcp.core.internal.spec.form.Documents;
 import io.hcp.core.internal.spec.value.EtcdVersions;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the library remembers about a DataStore's etcd. It is stored in annotations of the Secret with the members' CA,
@@ -70,13 +71,15 @@ record EtcdState(ClusterObject secret) {
     }
 
     EtcdState with(Phase phase) {
-        return new EtcdState(secret.withAnnotation(PHASE, phase.toString())
-                .withAnnotation(REVISION, String.valueOf(revision())));
+        return new EtcdState(
+                secret.withAnnotation(PHASE, phase.toString()).withAnnotation(REVISION, String.valueOf(revision())));
     }
 
     /** Returns the IDs of the latest restores that have finished, the newest first. */
     List<String> restores() {
-        return secret.annotation(RESTORES).map(ids -> List.of(ids.split(",", -1))).orElse(List.of());
+        return secret.annotation(RESTORES)
+                .map(ids -> List.of(ids.split(",", -1)))
+                .orElse(List.of());
     }
 
     EtcdState restoredBy(String id) {
@@ -104,7 +107,8 @@ record EtcdState(ClusterObject secret) {
 
     /** Records that etcd serves with this spec. */
     EtcdState serving(ManagedEtcdSpec spec) {
-        DataStore store = DataStore.builder().name(spec.store()).managedEtcd(spec.etcd()).build();
+        DataStore store =
+                DataStore.builder().name(spec.store()).managedEtcd(spec.etcd()).build();
         return new EtcdState(with(Phase.SERVING)
                 .secret()
                 .withAnnotation(VERSION, spec.version())

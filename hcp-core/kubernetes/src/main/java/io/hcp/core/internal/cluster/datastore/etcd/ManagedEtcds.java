@@ -1,48 +1,48 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import io.hcp.api.error.InvalidSpecException;
-import java.util.stream.Stream;
-import io.hcp.core.internal.cluster.view.ClaimView;
-import java.util.function.UnaryOperator;
-import io.hcp.core.internal.cluster.members.MemberConnections;
-import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.cluster.view.PodView;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.hcp.core.internal.gateway.Lease;
-import io.hcp.core.internal.cluster.rollout.Diagnosis;
-import io.hcp.core.internal.cluster.members.ObservedMembers;
-import io.hcp.core.internal.cluster.members.EtcdRoll;
-import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
-import java.util.function.Function;
 import io.hcp.api.Condition;
-import io.hcp.core.internal.spec.codec.Problems;
-import java.util.function.Consumer;
-import io.hcp.core.internal.cluster.render.TenantNames;
-import io.hcp.core.internal.cluster.rollout.PodDiagnostics;
-import java.net.URI;
-import java.util.Comparator;
-import io.hcp.core.internal.datastore.StoreAccess;
-import io.hcp.core.internal.cluster.members.MemberWait;
 import io.hcp.api.error.ErrorKind;
-import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import java.time.Clock;
-import io.hcp.core.internal.cluster.gateway.UnderCluster;
-import io.hcp.core.internal.cluster.state.Finding;
-import io.hcp.core.internal.cluster.members.MemberJoin;
-import io.hcp.core.internal.time.Time;
-import io.hcp.core.internal.cluster.state.IssuingClock;
-import io.hcp.api.etcd.EtcdClient;
-import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.api.error.HcpException;
+import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.EtcdAddress;
-import java.util.List;
-import java.util.Optional;
+import io.hcp.api.etcd.EtcdClient;
+import io.hcp.api.model.DataStore;
+import io.hcp.api.model.Quantity;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.members.EtcdRoll;
+import io.hcp.core.internal.cluster.members.MemberConnections;
+import io.hcp.core.internal.cluster.members.MemberJoin;
+import io.hcp.core.internal.cluster.members.MemberWait;
+import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
+import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.rollout.Diagnosis;
+import io.hcp.core.internal.cluster.rollout.PodDiagnostics;
+import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
+import io.hcp.core.internal.cluster.state.Finding;
+import io.hcp.core.internal.cluster.state.IssuingClock;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.view.ClaimView;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.datastore.MemberCertificates;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
+import io.hcp.core.internal.datastore.StoreAccess;
 import io.hcp.core.internal.datastore.StoreServer;
-import io.hcp.api.model.DataStore;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.ManagedEtcdSpec;
-import io.hcp.api.model.Quantity;
+import io.hcp.core.internal.spec.codec.Problems;
+import io.hcp.core.internal.time.Time;
+import java.net.URI;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Creates, repairs and deletes the etcd of DataStores. Methods that take a lease need that of the DataStore. */
 public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) {
@@ -54,7 +54,8 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
      *
      * @param refusal why the run uses the last applied spec instead of the stored one
      */
-    private record Run(EtcdState.Phase phase, EmptyStore empty, StoreEtcdSteps steps, Optional<InvalidSpecException> refusal) {}
+    private record Run(
+            EtcdState.Phase phase, EmptyStore empty, StoreEtcdSteps steps, Optional<InvalidSpecException> refusal) {}
 
     /** Brings etcd to the spec, and waits for each change. If the spec is refused, it repairs etcd before it throws. */
     public void make(Lease lease, DataStore spec, boolean hasTenants) {
@@ -102,10 +103,13 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
                 status,
                 new SharedEtcdObjects(workloads.names(), resolved, authorities.bundle(), state.revision()),
                 new StoreMembers.Applied());
-        context.applySupporting(new MemberCertificates(
-                authorities.ofMembers(), resolved.leafValidity(), clock));
+        context.applySupporting(new MemberCertificates(authorities.ofMembers(), resolved.leafValidity(), clock));
         StoreEtcdSteps steps = steps(context, connections(spec, endpoints -> access.asAdministrator(spec, endpoints)));
-        return new Run(state.phase(), new EmptyStore(context, steps.roll().watch(), steps.connections(), clock), steps, refusal);
+        return new Run(
+                state.phase(),
+                new EmptyStore(context, steps.roll().watch(), steps.connections(), clock),
+                steps,
+                refusal);
     }
 
     private StoreEtcdSteps steps(StoreMembers context, MemberConnections connections) {
@@ -168,9 +172,13 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
         TenantWorkloads workloads = workloads(spec.name());
         List<PodView> pods = workloads.members();
         Optional<StatefulSetView> set = workloads.etcd();
-        if (set.filter(found -> found.replicas() > 0 && found.firstUnready(pods).isEmpty()).isPresent()) {
+        if (set.filter(found -> found.replicas() > 0 && found.firstUnready(pods).isEmpty())
+                .isPresent()) {
             return new Condition(
-                    Condition.DATASTORE_MEMBERS_READY, Condition.Status.TRUE, "AllMembersReady", "all etcd members are ready");
+                    Condition.DATASTORE_MEMBERS_READY,
+                    Condition.Status.TRUE,
+                    "AllMembersReady",
+                    "all etcd members are ready");
         }
         return StoreStatus.unready(Diagnosis.of(pods, set, List.of(), set.map(StatefulSetView::object))
                 .orElseGet(() -> new Finding(
@@ -190,14 +198,17 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
     }
 
     private Optional<EtcdState> state(String store) {
-        return cluster.objects().get(Kind.SECRET, StoreServer.membersAuthority(store)).map(EtcdState::new);
+        return cluster.objects()
+                .get(Kind.SECRET, StoreServer.membersAuthority(store))
+                .map(EtcdState::new);
     }
 
     /** Deletes etcd with its volumes and CAs. */
     public void delete(Lease lease, String store) {
         TenantWorkloads workloads = workloads(store);
         EmptyStore.removeMembers(workloads, lease);
-        SUPPORTING.forEach(kind -> cluster.objects().deleteAll(lease, kind, workloads.names().labels()));
+        SUPPORTING.forEach(kind ->
+                cluster.objects().deleteAll(lease, kind, workloads.names().labels()));
         StoreAuthorities.delete(cluster.objects(), lease, store);
     }
 

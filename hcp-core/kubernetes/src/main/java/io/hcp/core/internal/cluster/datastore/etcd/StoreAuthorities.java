@@ -1,22 +1,23 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.Optional;
-import io.hcp.pki.Credential;
-import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.function.Function;
-import io.hcp.pki.CertificateAuthority;
-import io.hcp.core.internal.datastore.MemberCertificates;
-import io.hcp.core.internal.cluster.form.Kind;
+
 import io.hcp.api.error.ErrorKind;
-import io.hcp.core.internal.gateway.Lease;
-import io.hcp.core.internal.datastore.StoreServer;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
-import java.time.Clock;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
+import io.hcp.core.internal.datastore.MemberCertificates;
+import io.hcp.core.internal.datastore.StoreServer;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.pki.CertificateAuthority;
+import io.hcp.pki.Credential;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The two CAs of a DataStore's etcd. One signs for the members and the administrator, and the other for tenants. */
 record StoreAuthorities(ClusterObject members, ClusterObject signer) {
@@ -29,7 +30,12 @@ record StoreAuthorities(ClusterObject members, ClusterObject signer) {
      * @param first the phase to record with a new CA
      */
     static StoreAuthorities ensure(
-            ClusterObjects objects, Lease lease, ClusterObject store, boolean hasVolumes, EtcdState.Phase first, Clock clock) {
+            ClusterObjects objects,
+            Lease lease,
+            ClusterObject store,
+            boolean hasVolumes,
+            EtcdState.Phase first,
+            Clock clock) {
         Function<String, ClusterObject> fresh =
                 name -> SharedEtcdObjects.authority(store, name, MemberCertificates.newAuthority(name, clock));
         String name = StoreServer.membersAuthority(store.name());
@@ -42,14 +48,14 @@ record StoreAuthorities(ClusterObject members, ClusterObject signer) {
                                 + " PersistentVolumeClaims of the datastore, and restore a snapshot");
             }
             return objects.create(
-                    lease,
-                    new EtcdState(fresh.apply(name)).with(first).secret());
+                    lease, new EtcdState(fresh.apply(name)).with(first).secret());
         });
         String signer = StoreServer.tenantsAuthority(store.name());
-        return new StoreAuthorities(
-                members, find(objects, signer).orElseGet(() -> {
+        return new StoreAuthorities(members, find(objects, signer).orElseGet(() -> {
             if (hasVolumes) {
-                LOG.warn("Secret {} was missing and is replaced; each tenant of the datastore needs a reconcile", signer);
+                LOG.warn(
+                        "Secret {} was missing and is replaced; each tenant of the datastore needs a reconcile",
+                        signer);
             }
             return objects.create(lease, fresh.apply(signer));
         }));
@@ -78,7 +84,8 @@ record StoreAuthorities(ClusterObject members, ClusterObject signer) {
     }
 
     CertificateAuthority ofMembers() {
-        return CertificateAuthority.of(Credential.parse(certificate(members), SharedEtcdObjects.text(members, "tls.key")));
+        return CertificateAuthority.of(
+                Credential.parse(certificate(members), SharedEtcdObjects.text(members, "tls.key")));
     }
 
     /** Returns the certificates of both CAs, as PEM. */

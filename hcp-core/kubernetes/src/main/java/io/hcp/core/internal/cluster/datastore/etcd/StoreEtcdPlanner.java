@@ -1,12 +1,13 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import java.util.Optional;
-import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.cluster.plan.VolumeClaims;
+
 import io.hcp.api.error.ErrorKind;
-import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.datastore.StoreServer;
-import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.datastore.StoreServer;
+import java.util.Optional;
 
 /**
  * Chooses the next change of a DataStore's etcd. Sends no request.
@@ -29,7 +30,8 @@ record StoreEtcdPlanner(TenantNames names, Optional<ObservedMembers> members, Vo
         if (ObservedMembers.isRecovery(volumes, members, desired)) {
             return Change.RECOVER;
         }
-        if (members.filter(found -> found.set().hasQuorum() && found.set().replicas() > 0).isEmpty()) {
+        if (members.filter(found -> found.set().hasQuorum() && found.set().replicas() > 0)
+                .isEmpty()) {
             requireData();
         }
         if (members.isEmpty() || members.get().isScaledDown(volumes, desired)) {
@@ -48,7 +50,8 @@ record StoreEtcdPlanner(TenantNames names, Optional<ObservedMembers> members, Vo
     boolean startsEmpty(EtcdState.Phase phase, boolean hasTenants) {
         boolean hasNoData = volumes.isEmpty()
                 || volumes.areAllReplaced()
-                || (volumes.recorded().isEmpty() && members.filter(ObservedMembers::isSeeded).isPresent());
+                || (volumes.recorded().isEmpty()
+                        && members.filter(ObservedMembers::isSeeded).isPresent());
         return switch (phase) {
             case SERVING -> false;
             case CREATING -> !hasTenants;
@@ -107,7 +110,10 @@ record StoreEtcdPlanner(TenantNames names, Optional<ObservedMembers> members, Vo
                     ErrorKind.BLOCKED,
                     "too few members of datastore \"%s\" have their volumes for a quorum".formatted(store()),
                     "restore a snapshot of the datastore; or continue with the data of one member, which may lack the last writes: kubectl annotate %s %s=%s"
-                            .formatted(names.resource(), TenantResource.RECOVER_FROM, volumes.preexisting().get(0)));
+                            .formatted(
+                                    names.resource(),
+                                    TenantResource.RECOVER_FROM,
+                                    volumes.preexisting().get(0)));
         }
     }
 }

@@ -1,29 +1,30 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
-import java.util.List;
-import io.hcp.core.internal.cluster.view.PodView;
+
 import io.hcp.api.error.ErrorKind;
-import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.Quantity;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.cluster.members.EtcdRoll;
 import io.hcp.core.internal.cluster.members.MemberConnections;
+import io.hcp.core.internal.cluster.members.MemberJoin;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.core.internal.cluster.members.VolumeGrowth;
+import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
+import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
+import io.hcp.core.internal.datastore.EtcdSpace;
+import io.hcp.core.internal.spec.value.EtcdQuota;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.hcp.core.internal.cluster.members.ObservedMembers;
-import io.hcp.core.internal.cluster.members.EtcdRoll;
-import io.hcp.core.internal.cluster.gateway.ConflictRetry;
-import io.hcp.core.internal.cluster.plan.VolumeClaims;
-import io.hcp.core.internal.cluster.form.Models;
-import io.hcp.core.internal.spec.value.EtcdQuota;
-import io.hcp.core.internal.datastore.EtcdSpace;
-import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.gateway.ClusterObjects;
-import io.hcp.core.internal.cluster.members.MemberJoin;
-import io.hcp.core.internal.cluster.members.QuorumRecovery;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import io.hcp.core.internal.cluster.view.StatefulSetView;
-import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.api.model.Quantity;
 
 /** Executes the changes of a DataStore's etcd that has served. */
 record StoreEtcdSteps(
@@ -38,14 +39,13 @@ record StoreEtcdSteps(
         openToTenants();
         StoreEtcdPlanner planner = observe();
         StoreEtcdPlanner.Change change = planner.next();
-        String done =
-                switch (change) {
-                    case RECOVER -> recover(planner.volumes().survivor().orElseThrow());
-                    case START -> start(planner.volumes().members());
-                    case REPLACE -> join.replace(context);
-                    case ADD -> add();
-                    case UPDATE -> "";
-                };
+        String done = switch (change) {
+            case RECOVER -> recover(planner.volumes().survivor().orElseThrow());
+            case START -> start(planner.volumes().members());
+            case REPLACE -> join.replace(context);
+            case ADD -> add();
+            case UPDATE -> "";
+        };
         report(done);
         growVolumes();
         update();
@@ -53,11 +53,17 @@ record StoreEtcdSteps(
 
     /** Replaces the pods that have started a new etcd. No tenant can use them, so they all restart at once. */
     private void openToTenants() {
-        List<PodView> closed = context.workloads().members().stream().filter(ObservedMembers::isSeeded).toList();
+        List<PodView> closed = context.workloads().members().stream()
+                .filter(ObservedMembers::isSeeded)
+                .toList();
         if (!closed.isEmpty()) {
             ClusterObject statefulSet = context.statefulSet();
             context.apply(statefulSet);
-            roll.watch().awaitEtcd(statefulSet, StatefulSetView::isObserved, roll.watch().deadline());
+            roll.watch()
+                    .awaitEtcd(
+                            statefulSet,
+                            StatefulSetView::isObserved,
+                            roll.watch().deadline());
             closed.forEach(pod -> roll.deletePod(context.lease(), pod));
             closed.forEach(pod -> context.workloads().objects().awaitEnd(pod.object(), WorkloadWatch.LIMIT));
             EmptyStore.awaitMembers(roll.watch(), statefulSet);
@@ -88,14 +94,20 @@ record StoreEtcdSteps(
         String done = recovery.isolate(context, claim) + "; " + add();
         ConflictRetry.run(() -> context.workloads()
                 .objects()
-                .replace(context.lease(), TenantResource.recovered(context.status().read())));
+                .replace(
+                        context.lease(),
+                        TenantResource.recovered(context.status().read())));
         return "recovered " + done;
     }
 
     /** Starts the members that have volumes, and adds the others. */
     private String start(int withVolumes) {
         context.apply(context.etcd(Math.min(withVolumes, context.members())).statefulSet());
-        roll.watch().awaitEtcd(context.statefulSet(), StatefulSetView::hasQuorum, roll.watch().deadline());
+        roll.watch()
+                .awaitEtcd(
+                        context.statefulSet(),
+                        StatefulSetView::hasQuorum,
+                        roll.watch().deadline());
         return "started etcd; " + add();
     }
 

@@ -1,28 +1,29 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import io.hcp.core.internal.cluster.view.StatefulSetView;
-import java.util.Optional;
-import io.hcp.core.internal.gateway.Lease;
+
+import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.cluster.members.MemberContext;
 import io.hcp.core.internal.cluster.plan.Drift;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
-import io.hcp.core.internal.blueprint.PodTopology;
-import java.util.Set;
-import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
-import java.util.HashMap;
-import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.render.TenantNames;
-import java.util.function.UnaryOperator;
-import io.hcp.core.internal.cluster.members.MemberContext;
-import java.util.Map;
 import io.hcp.core.internal.cluster.state.AppliedObjects;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
-import io.hcp.core.internal.cluster.gateway.ClusterObjects;
-import io.hcp.pki.Credential;
-import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.List;
+import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.datastore.MemberCertificates;
-import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.datastore.StoreServer;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.pki.Credential;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /** Writes the objects of a DataStore's etcd, while the DataStore's Lease is held. */
 record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObjects rendered, Applied applied)
@@ -72,9 +73,13 @@ record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObj
         ClusterObjects objects = workloads.objects();
         ClusterObject stored = ConflictRetry.run(() -> {
             Optional<ClusterObject> live = objects.get(fields.kind(), fields.name());
-            return live.filter(found -> Drift.between(fields.tree(), found.tree()).isEmpty())
+            return live.filter(
+                            found -> Drift.between(fields.tree(), found.tree()).isEmpty())
                     .orElseGet(() -> objects.apply(
-                            lease(), live.map(found -> StatefulSetView.keepingVolumeSize(fields, found)).orElse(fields).with(live.flatMap(ClusterObject::uid).orElse(null), "metadata", "uid")));
+                            lease(),
+                            live.map(found -> StatefulSetView.keepingVolumeSize(fields, found))
+                                    .orElse(fields)
+                                    .with(live.flatMap(ClusterObject::uid).orElse(null), "metadata", "uid")));
         });
         applied.byId.put(stored.id(), stored);
     }
@@ -114,7 +119,8 @@ record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObj
         Set<String> ready = workloads.readyClaims();
         List<ClusterObject> claims = workloads.claims();
         List<ClusterObject> proven = claims.stream()
-                .filter(claim -> ready.contains(claim.name()) || recorded.contains(claim.uid().orElse("")))
+                .filter(claim -> ready.contains(claim.name())
+                        || recorded.contains(claim.uid().orElse("")))
                 .toList();
         if (!proven.isEmpty() && (proven.size() == claims.size() || !recorded.isEmpty())) {
             replaceVolumes(proven);

@@ -1,21 +1,22 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
-import io.hcp.core.internal.time.Time;
-import java.util.Optional;
+
+import io.hcp.api.Condition;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
-import java.util.List;
-import io.hcp.core.internal.cluster.state.WaitReporter;
-import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.api.error.ErrorKind;
-import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
-import io.hcp.core.internal.cluster.state.Finding;
-import io.hcp.core.internal.cluster.status.StatusConditions;
-import java.util.function.UnaryOperator;
-import io.hcp.core.internal.cluster.state.StatusView;
-import io.hcp.core.internal.cluster.status.StatusText;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.cluster.state.Finding;
+import io.hcp.core.internal.cluster.state.StatusView;
+import io.hcp.core.internal.cluster.state.WaitReporter;
+import io.hcp.core.internal.cluster.status.StatusConditions;
+import io.hcp.core.internal.cluster.status.StatusText;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.time.Time;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Writes the parts of a DataStore's status that concern its etcd members, while the DataStore's Lease is held. */
 record StoreStatus(ClusterObjects objects, Time time, Lease lease, String store) implements WaitReporter {
@@ -34,24 +35,31 @@ record StoreStatus(ClusterObjects objects, Time time, Lease lease, String store)
     }
 
     void replaceVolumes(List<ClusterObject> claims) {
-        List<String> uids = claims.stream().flatMap(claim -> claim.uid().stream()).toList();
+        List<String> uids =
+                claims.stream().flatMap(claim -> claim.uid().stream()).toList();
         edit(found -> found.with(uids.isEmpty() ? null : uids, "status", "volumes"));
     }
 
     @Override
     public void waitingFor(Optional<Finding> finding) {
-        finding.map(StoreStatus::unready).ifPresent(members -> edit(found -> {
-            Condition ready = new StatusView(found).condition(Condition.READY).orElse(PROVISIONING);
-            return found.with(
-                    new StatusConditions(found, found.generation(), time.instant()).ofDataStore(ready, List.of(members)),
-                    "status",
-                    "conditions");
-        }));
+        finding.map(StoreStatus::unready)
+                .ifPresent(members -> edit(found -> {
+                    Condition ready =
+                            new StatusView(found).condition(Condition.READY).orElse(PROVISIONING);
+                    return found.with(
+                            new StatusConditions(found, found.generation(), time.instant())
+                                    .ofDataStore(ready, List.of(members)),
+                            "status",
+                            "conditions");
+                }));
     }
 
     static Condition unready(Finding finding) {
         return new Condition(
-                Condition.DATASTORE_MEMBERS_READY, Condition.Status.FALSE, finding.reason(), StatusText.cut(finding.message()));
+                Condition.DATASTORE_MEMBERS_READY,
+                Condition.Status.FALSE,
+                finding.reason(),
+                StatusText.cut(finding.message()));
     }
 
     private void edit(UnaryOperator<ClusterObject> change) {
