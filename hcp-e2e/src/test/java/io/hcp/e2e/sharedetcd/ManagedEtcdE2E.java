@@ -92,7 +92,8 @@ class ManagedEtcdE2E {
             under.apply(STORE).orThrow();
             run("wait", "datastores.hcp.io/shared", "--for=condition=Ready", "--timeout=10m");
             Figure.publish(reporter, "the isolation suite passed with " + runIsolationSuite() + " attempts");
-            TENANTS.forEach(name -> start(hcp, name));
+            // The load uses two cores fully, so it begins only when all tenants have started.
+            TENANTS.stream().map(name -> start(hcp, name)).toList().forEach(this::startLoad);
 
             disturb();
             loads.forEach(Load::stop);
@@ -149,11 +150,13 @@ class ManagedEtcdE2E {
         return new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
     }
 
-    private void start(HostedControlPlanes hcp, String name) {
-        String kubeconfig = hcp.apply(
-                        TenantPods.small(name, ExposureType.LOAD_BALANCER).withDataStore(d -> d.name("shared")))
+    private String start(HostedControlPlanes hcp, String name) {
+        return hcp.apply(TenantPods.small(name, ExposureType.LOAD_BALANCER).withDataStore(d -> d.name("shared")))
                 .awaitReady(LIMIT)
                 .kubeconfig(k -> k.user("load"));
+    }
+
+    private void startLoad(String kubeconfig) {
         tenants.add(new Kubectl(kubeconfig));
         loads.add(Load.start(
                 TenantAccess.of(kubeconfig),
