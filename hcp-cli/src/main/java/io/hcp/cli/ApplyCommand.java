@@ -27,7 +27,7 @@ final class ApplyCommand implements Runnable {
         ManifestFile objects = ManifestFile.read(session.terminal(), file);
         for (DataStore store : objects.dataStores()) {
             session.hcpIn(objects.namespaceOf(store)).sharedDataStores().apply(store);
-            session.terminal().out().println("datastore/" + store.name() + " applied");
+            session.reportDataStore(store.name(), "applied");
         }
         // Plan all tenants first, so that an invalid one stops the command before any tenant is changed.
         List<Plan> plans = objects.tenants().stream()

@@ -6,11 +6,11 @@ import io.hcp.api.plan.Plan;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "delete", description = "Delete a tenant, by its deletion policy.")
+@Command(name = "delete", description = "Delete a tenant by its deletion policy, or a datastore that has no tenants.")
 final class DeleteCommand implements Runnable {
     private final Session session;
 
-    @Parameters(paramLabel = "TENANT", description = "Name of the tenant.")
+    @Parameters(paramLabel = Subject.LABEL, description = Subject.DESCRIPTION)
     private String name = "";
 
     DeleteCommand(Session session) {
@@ -19,6 +19,21 @@ final class DeleteCommand implements Runnable {
 
     @Override
     public void run() {
+Subject subject = Subject.parse(name);
+if (subject.isDataStore()) {
+  deleteDataStore(subject);
+} else {
+  deleteTenant();
+}
+}
+
+private void deleteDataStore(Subject store) {
+  session.confirm("If hcp runs the etcd or PostgreSQL of " + store + ", its volumes will be deleted too.");
+  session.hcp().sharedDataStores().delete(store.name());
+  session.reportDataStore(store.name(), "deleted");
+}
+
+private void deleteTenant() {
         session.requireTenant(name);
         Plan plan = session.hcp().planDelete(name);
         session.review(plan);

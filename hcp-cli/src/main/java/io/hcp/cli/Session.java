@@ -186,6 +186,10 @@ final class Session implements AutoCloseable {
         terminal.out().println("tenant/" + tenant + " " + outcome);
     }
 
+    void reportDataStore(String store, String outcome) {
+        terminal.out().println("datastore/" + store + " " + outcome);
+    }
+
     /** Cancels running operations, and releases their leases. */
     @Override
     public synchronized void close() {

@@ -1,4 +1,7 @@
 package io.hcp.cli;
+import io.hcp.api.DataStoreSnapshot;
+import io.hcp.core.DataStoreSnapshots;
+import io.hcp.core.Snapshots;
 
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.InvalidSpecException;
@@ -34,12 +37,12 @@ final class SnapshotCommand {
             throw new InvalidSpecException(Problem.of(
                     "OptionInvalid", "FILE", file, "specify a new file in a directory that this user can write to"));
         }
-        session.terminal().out().println(key.recipient());
+        print(key.recipient());
     }
 
     @Command(description = "Take a snapshot, and print its name.")
     void take(
-            @Parameters(paramLabel = "TENANT", description = "Name of the tenant.") String tenant,
+            @Parameters(paramLabel = Subject.LABEL, description = Subject.DESCRIPTION) String name,
             @Option(
                             names = "--recipient",
                             paramLabel = "KEY",
@@ -47,19 +50,20 @@ final class SnapshotCommand {
                             description = "Public age key to encrypt for.")
                     String recipient,
             @Mixin StorageOptions storage) {
-        storage.withSnapshots(
-                session, snapshots -> session.terminal().out().println(snapshots.take(tenant, recipient)));
+        Subject subject = Subject.parse(name);
+storage.withSnapshots(session, snapshots -> print(subject.isDataStore() ? snapshots.ofDataStores().take(subject.name(), recipient) : snapshots.take(name, recipient)));
     }
 
-    @Command(description = "List the snapshots of a tenant, oldest first.")
+    @Command(description = "List the snapshots of a tenant or a datastore, oldest first.")
     void list(
-            @Parameters(paramLabel = "TENANT", description = "Name of the tenant.") String tenant,
+            @Parameters(paramLabel = Subject.LABEL, description = Subject.DESCRIPTION) String name,
             @Mixin StorageOptions storage) {
-        storage.withSnapshots(session, snapshots -> {
-            List<String> names = snapshots.list(tenant);
-            names.forEach(session.terminal().out()::println);
-            if (names.isEmpty()) {
-                session.terminal().err().println("No snapshots of tenant \"" + tenant + "\" found in " + storage + ".");
+        Subject subject = Subject.parse(name);
+storage.withSnapshots(session, snapshots -> {
+List<String> names = subject.isDataStore() ? snapshots.ofDataStores().list(subject.name()) : snapshots.list(name);
+names.forEach(this::print);
+if (names.isEmpty()) {
+                session.terminal().err().println("No snapshots of " + subject + " found in " + storage + ".");
             }
         });
     }
@@ -72,28 +76,52 @@ final class SnapshotCommand {
             @Mixin StorageOptions storage) {
         String key = identity.read(session.terminal());
         storage.withSnapshots(
-                session, snapshots -> session.terminal().out().println(describe(snapshots.verify(snapshot, key))));
+                session, snapshots -> print(snapshot.contains(".datastore-") ? describe(snapshots.ofDataStores().verify(snapshot, key)) : describe(snapshots.verify(snapshot, key))));
     }
 
-    @Command(description = "Replace a tenant's data with a snapshot, or create the tenant from it.")
+    @Command(description = "Replace the data of a tenant or a managed etcd with a snapshot, or create the tenant from it.")
     void restore(
-            @Parameters(paramLabel = "TENANT", description = "Name of the tenant.") String tenant,
+            @Parameters(paramLabel = Subject.LABEL, description = Subject.DESCRIPTION) String name,
             @Parameters(paramLabel = "SNAPSHOT", description = "Name of the snapshot, as list prints it.")
                     String snapshot,
             @Mixin IdentityOption identity,
             @Mixin StorageOptions storage) {
         String key = identity.read(session.terminal());
-        storage.withSnapshots(session, snapshots -> {
-            if (session.hcp().get(tenant).isPresent()) {
-                session.confirm(
-                        "Everything that tenant \"" + tenant + "\" has stored since the snapshot will be lost.");
-            }
-            snapshots.restore(tenant, snapshot, key).awaitReady(session.timeout());
-            session.report(tenant, "restored");
-        });
-    }
+        Subject subject = Subject.parse(name);
+storage.withSnapshots(session, snapshots -> {
+  if (subject.isDataStore()) {
+     restoreDataStore(snapshots.ofDataStores(), subject, snapshot, key);
+  } else {
+     restoreTenant(snapshots, subject, snapshot, key);
+  }
+});
+}
 
-    private static String describe(TenantSnapshot snapshot) {
+private void restoreTenant(Snapshots snapshots, Subject tenant, String snapshot, String key) {
+  if (session.hcp().get(tenant.name()).isPresent()) {
+     session.confirm("Everything that " + tenant + " has stored since the snapshot will be lost.");
+  }
+  snapshots.restore(tenant.name(), snapshot, key).awaitReady(session.timeout());
+  session.report(tenant.name(), "restored");
+}
+
+/** Ignores {@code --timeout}, because a restore that stops halfway leaves all tenants down. */
+private void restoreDataStore(DataStoreSnapshots snapshots, Subject store, String snapshot, String key) {
+  session.confirm("Everything that the tenants of " + store + " have stored since the snapshot will be lost.");
+  session.terminal().err().println("Restoring " + store + ". Its tenants are down until this command has succeeded.");
+  snapshots.restore(store.name(), snapshot, key);
+  session.reportDataStore(store.name(), "restored");
+}
+
+private void print(String line) {
+  session.terminal().out().println(line);
+}
+
+private static String describe(DataStoreSnapshot snapshot) {
+  return "The snapshot is intact: datastore \"%s\" at revision %d, etcd %s, taken at %s".formatted(snapshot.dataStore(), snapshot.revision(), snapshot.etcdVersion(), snapshot.takenAt());
+}
+
+private static String describe(TenantSnapshot snapshot) {
         return "The snapshot is intact: %d objects of tenant \"%s\", Kubernetes %s, taken at %s"
                 .formatted(snapshot.keys(), snapshot.tenant(), snapshot.kubernetesVersion(), snapshot.takenAt());
     }

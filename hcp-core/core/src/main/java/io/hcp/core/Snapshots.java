@@ -47,11 +47,8 @@ public final class Snapshots {
     /** Returns the names of the snapshots of all tenants that have had this name, oldest first. */
     public List<String> list(String tenant) {
         SpecValidator.checkName(tenant);
-        return storage.named(tenant)
-                .sorted(Comparator.comparing(SnapshotName::takenAt))
-                .map(SnapshotName::name)
-                .toList();
-    }
+        return storage.oldestFirst(tenant);
+}
 
     /**
      * Reads a whole snapshot and checks its integrity, without restoring it.
@@ -77,6 +74,11 @@ public final class Snapshots {
     public ControlPlane restore(String tenant, String snapshot, String identity) {
         storage.requireStored(snapshot);
         return storage.restore(hcp, tenant, snapshot, file -> SnapshotFile.of(file, identity));
+    }
+
+    /** Returns the snapshots of whole datastores in the same directory or bucket. */
+    public DataStoreSnapshots ofDataStores() {
+        return new DataStoreSnapshots(hcp, storage);
     }
 
     /** Deletes a snapshot permanently. Does nothing if it is gone. */
