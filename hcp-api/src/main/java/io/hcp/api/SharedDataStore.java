@@ -32,7 +32,7 @@ public interface SharedDataStore {
      * Connects to the datastore, and checks for problems that need attention but do not yet affect tenants: for example
      * a failing WAL archive, an outdated version, or few free connections.
      *
-     * @return the conditions, each of which is true if its check found no problem. The conditions about a PostgreSQL
+     * @return the conditions, each of which is true if its check found no problem. The conditions about a
      *     server are absent while the server is unreachable
      */
     default List<Condition> conditions() {

@@ -46,8 +46,8 @@ public abstract class ManagedEtcd implements WithManagedEtcd {
     }
 
     /**
-     * The etcd version, for example {@code 3.6.16}. It can be raised by one minor version at a time. Default: the version
-     * that runs, or at creation the one that goes with the oldest supported Kubernetes version.
+     * The etcd version, for example {@code 3.7.3}. It can be raised by one minor version at a time. Default: the version
+     * that runs, or at creation a release of 3.7 (3.6 on the local backend). Several members need 3.7 or later.
      */
     public abstract Optional<String> version();
 

@@ -1,4 +1,5 @@
 package io.hcp.e2e.sharedetcd;
+import io.hcp.testbed.under.image.Image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -66,7 +67,7 @@ class ManagedEtcdE2E {
             """;
 
     @RegisterExtension
-    static final SharedCluster UNDER = SharedCluster.create();
+    static final SharedCluster UNDER = SharedCluster.withImages(() -> List.of(Image.ofEtcdWithTools("3.7.3")));
 
     private final KubernetesClient client = UNDER.cluster().client();
     private final Kubectl under = new Kubectl(UNDER.cluster().kubeconfig());
@@ -126,16 +127,17 @@ class ManagedEtcdE2E {
     }
 
     private int runIsolationSuite() throws IOException {
-        try (LocalPortForward port = client.pods()
-                .inNamespace(NAMESPACE)
-                .withName(member(0))
-                .portForward(2379, InetAddress.getLoopbackAddress(), 0)) {
-            URI endpoint = URI.create("https://127.0.0.1:" + port.getLocalPort());
-            return new IsolationSuite(endpoint, authority("ca"), authority("signer")).run(false);
-        }
-    }
+ try (LocalPortForward first = forward(0); LocalPortForward second = forward(1); LocalPortForward third = forward(2)) {
+   List<URI> endpoints = Stream.of(first, second, third).map(port -> URI.create("https://127.0.0.1:" + port.getLocalPort())).toList();
+   return new IsolationSuite(endpoints, authority("ca"), authority("signer")).run(false);
+ }
+}
 
-    private CertificateAuthority authority(String suffix) {
+private LocalPortForward forward(int member) {
+  return client.pods().inNamespace(NAMESPACE).withName(member(member)).portForward(2379, InetAddress.getLoopbackAddress(), 0);
+}
+
+private CertificateAuthority authority(String suffix) {
         String name = "shared--etcd-" + suffix;
         return CertificateAuthority.of(Credential.parse(entry(name, "tls.crt"), entry(name, "tls.key")));
     }
@@ -212,10 +214,7 @@ class ManagedEtcdE2E {
     private Instant servedUntil(int member) {
         CertificateAuthority ca = authority("ca");
         Credential root = ca.issue(CertificateTemplate.client("root", Duration.ofHours(1)), Clock.systemUTC());
-        try (LocalPortForward port = client.pods()
-                        .inNamespace(NAMESPACE)
-                        .withName(member(member))
-                        .portForward(2379, InetAddress.getLoopbackAddress(), 0);
+        try (LocalPortForward port = forward(member);
                 SSLSocket socket = (SSLSocket) TlsContexts.client(ca.certificate(), root)
                         .getSocketFactory()
                         .createSocket("127.0.0.1", port.getLocalPort())) {

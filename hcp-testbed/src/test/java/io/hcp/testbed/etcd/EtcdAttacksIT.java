@@ -1,4 +1,9 @@
 package io.hcp.testbed.etcd;
+import io.hcp.core.internal.datastore.EtcdTenancy;
+import io.hcp.core.internal.datastore.EtcdIsolationCheck;
+import java.util.List;
+import java.net.URI;
+import io.hcp.api.etcd.EtcdClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,19 +21,37 @@ class EtcdAttacksIT {
 
     private final CertificateAuthority authority = ContractEtcd.newAuthority();
 
-    static boolean isOf37() {
-        return Programs.version("etcd").startsWith("3.7.");
-    }
-
     @Test
     void everyAttempt_ofOneTenantOnAnother_fails() throws IOException {
         try (EtcdProcess process =
                 EtcdProcess.single(authority, "--auto-compaction-mode=periodic", "--auto-compaction-retention=5m")) {
             process.subject().enableAuth();
 
-            assertThat(new IsolationSuite(process.endpoint(), authority, authority).run(true))
+            assertThat(new IsolationSuite(List.of(process.endpoint()), authority, authority).run(true))
                     .isPositive();
         }
-        assertThat(Files.readString(GUIDE)).contains(IsolationSuite.expected());
+        assertThat(Files.readString(GUIDE)).contains(IsolationSuite.expected(Programs.version("etcd")));
     }
+
+@Test
+void refusedTransaction_onThreeMembers_splitsThemOnlyInTheVersionsThatAreReported() {
+  List<EtcdProcess> members = EtcdProcess.prepare(3, "127.0.0.1", authority);
+  List<URI> endpoints = members.stream().map(EtcdProcess::endpoint).toList();
+  IsolationSuite suite = new IsolationSuite(endpoints, authority, authority);
+  try {
+     EtcdProcess.startAll(members);
+     members.get(0).subject().enableAuth();
+     try (EtcdClient root = suite.as("root");
+          EtcdVisitor tenant = EtcdVisitor.tenant(endpoints.get(0), authority, authority, EtcdVictim.ATTACKER)) {
+        new EtcdTenancy(root, EtcdVictim.ATTACKER).ensure();
+        boolean isReported = EtcdIsolationCheck.divergence(root, endpoints.subList(0, 1)).isPresent();
+
+        assertThat(KeyAttacks.readBesideAWrite().by(tenant).granted()).isFalse();
+
+        assertThat(suite.revisions()).hasSize(isReported ? 2 : 1);
+     }
+  } finally {
+     members.forEach(EtcdProcess::close);
+  }
+}
 }

@@ -1,4 +1,6 @@
 package io.hcp.testbed.etcd;
+import io.hcp.core.internal.spec.value.EtcdVersions;
+import io.hcp.api.etcd.EtcdKeys;
 
 import static io.hcp.testbed.etcd.EtcdVictim.ATTACKER;
 import static io.hcp.testbed.etcd.EtcdVictim.NAME;
@@ -25,10 +27,11 @@ import java.util.stream.Stream;
 /**
  * Lets one tenant of a shared etcd try to reach another. It destroys data, so the etcd must have no other tenants.
  *
+ * @param endpoints one for each member. The attempts go to the first
  * @param members the CA of the members and of root
  * @param signer the CA of the tenants
  */
-public record IsolationSuite(URI endpoint, CertificateAuthority members, CertificateAuthority signer) {
+public record IsolationSuite(List<URI> endpoints, CertificateAuthority members, CertificateAuthority signer) {
     /**
      * The requests that etcd allows every authenticated user. The guide lists their consequences under the same names.
      */
@@ -51,9 +54,9 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
 
     private static final int LINE = 90;
 
-    static Set<String> expected() {
+    static Set<String> expected(String version) {
         Set<String> expected = new TreeSet<>(GRANTED);
-        expected.addAll(EtcdAttacksIT.isOf37() ? GRANTED_SINCE_37 : Set.of());
+        expected.addAll(EtcdVersions.minor(version) >= 7 ? GRANTED_SINCE_37 : Set.of());
         return expected;
     }
 
@@ -64,12 +67,14 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
      */
     public int run(boolean servesHttp) {
         Predicate<String> isPossible = name -> servesHttp || !name.endsWith("over HTTP");
-        try (EtcdClient root = as("root")) {
+        URI endpoint = endpoints.get(0);
+try (EtcdClient root = as("root")) {
+String version = root.cluster().status(endpoint).version();
             assertThat(EtcdIsolationCheck.blockers(root, List.of(endpoint))).isEmpty();
             new EtcdTenancy(root, ATTACKER).ensure();
             new EtcdTenancy(root, NAME).ensure();
             EtcdVictim victim = settle();
-            List<EtcdAttack> onKeys = Stream.of(KeyAttacks.all(victim), LeaseAttacks.all(victim))
+            List<EtcdAttack> onKeys = Stream.of(KeyAttacks.all(victim, version), LeaseAttacks.all(victim))
                     .flatMap(List::stream)
                     .toList();
             List<EtcdAttack> all = new ArrayList<>(onKeys);
@@ -77,14 +82,15 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
             all.addAll(EntranceAttacks.all(endpoint, members));
             all.removeIf(attack -> !isPossible.test(attack.name()));
             System.out.printf(
-                    "  tenant \"%s\" on tenant \"%s\" of etcd %s%n", ATTACKER, NAME, Programs.version("etcd"));
+                    "  tenant \"%s\" on tenant \"%s\" of etcd %s%n", ATTACKER, NAME, version);
 
             List<String> granted = attack(root, victim, all);
 
             assertThat(granted)
                     .containsExactlyInAnyOrderElementsOf(
-                            expected().stream().filter(isPossible).toList());
-            assertServes();
+                            expected(version).stream().filter(isPossible).toList());
+            assertThat(revisions()).as("the revisions of the members").hasSize(1);
+assertServes();
             assertWorkForRoot(onKeys.stream()
                     .filter(attack -> !granted.contains(attack.name()))
                     .toList());
@@ -103,7 +109,7 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
         String before = victim.portrait(root);
         assertThat(before).contains("old " + SECRET, "new " + SECRET);
         List<String> granted = new ArrayList<>();
-        try (EtcdVisitor attacker = EtcdVisitor.tenant(endpoint, members, signer, ATTACKER)) {
+        try (EtcdVisitor attacker = EtcdVisitor.tenant(endpoints.get(0), members, signer, ATTACKER)) {
             for (EtcdAttack attack : attacks) {
                 EtcdAttack.Outcome outcome = attack.by(attacker);
                 String answer = outcome.answer();
@@ -137,7 +143,7 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
 
     /** Asserts that root succeeds: an attempt that fails for every user would prove nothing. */
     private void assertWorkForRoot(List<EtcdAttack> attacks) {
-        try (EtcdVisitor root = EtcdVisitor.of(endpoint, members, members, "root")) {
+        try (EtcdVisitor root = EtcdVisitor.of(endpoints.get(0), members, members, "root")) {
             assertThat(attacks)
                     .allSatisfy(attack -> assertThat(attack.by(root).granted())
                             .as("\"%s\" by root", attack.name())
@@ -146,7 +152,22 @@ public record IsolationSuite(URI endpoint, CertificateAuthority members, Certifi
         System.out.printf("  root succeeds with the %d refused attempts on keys and leases%n", attacks.size());
     }
 
-    private EtcdClient as(String user) {
+    /** Returns the distinct revisions of the members. A linearizable read waits until its member has caught up. */
+Set<Long> revisions() {
+  Set<Long> revisions = new TreeSet<>();
+  for (URI member : endpoints) {
+     try (EtcdClient root = as("root", member)) {
+        revisions.add(root.keys().read(KeyRange.all(), EtcdKeys.LATEST, 1).revision());
+     }
+  }
+  return revisions;
+}
+
+EtcdClient as(String user) {
+ return as(user, endpoints.get(0));
+}
+
+private EtcdClient as(String user, URI endpoint) {
         return new GrpcEtcdConnector()
                 .connect(EtcdAddress.of(
                         List.of(endpoint),

@@ -1,4 +1,5 @@
 package io.hcp.testbed.etcd;
+import io.hcp.core.internal.spec.value.EtcdVersions;
 
 import static io.hcp.testbed.etcd.EtcdVictim.KEY;
 import static io.hcp.testbed.etcd.EtcdVictim.bytes;
@@ -38,10 +39,10 @@ final class KeyAttacks {
 
     private KeyAttacks() {}
 
-    static List<EtcdAttack> all(EtcdVictim victim) {
+    static List<EtcdAttack> all(EtcdVictim victim, String version) {
         List<EtcdAttack> attacks = new ArrayList<>();
         attacks.addAll(reads(victim));
-        if (EtcdAttacksIT.isOf37()) {
+        if (EtcdVersions.minor(version) >= 7) {
             attacks.addAll(readsInParts(victim));
         }
         attacks.addAll(watches(victim));
@@ -136,7 +137,11 @@ final class KeyAttacks {
                 .setValue(bytes("a"));
     }
 
-    private static List<EtcdAttack> transactions() {
+    static EtcdAttack readBesideAWrite() {
+ return transaction("read in a transaction", doing(RequestOp.newBuilder().setRequestPut(put(OWN_KEY, "x"))).addSuccess(RequestOp.newBuilder().setRequestRange(range(KEY, ""))));
+}
+
+private static List<EtcdAttack> transactions() {
         RequestOp.Builder reading = RequestOp.newBuilder().setRequestRange(range(KEY, ""));
         RequestOp.Builder writing = RequestOp.newBuilder().setRequestPut(put(KEY, "x"));
         RequestOp.Builder deleting = RequestOp.newBuilder().setRequestDeleteRange(delete(KEY, ""));
@@ -151,7 +156,7 @@ final class KeyAttacks {
                 transaction(
                         "guess a value in a nested transaction",
                         doing(nested(doing(own).addCompare(guess())))),
-                transaction("read in a transaction", doing(own).addSuccess(reading)),
+                readBesideAWrite(),
                 transaction("read in a nested transaction", doing(nested(doing(reading)))),
                 transaction("read in a transaction nested twice", doing(nested(doing(nested(doing(reading)))))),
                 transaction(

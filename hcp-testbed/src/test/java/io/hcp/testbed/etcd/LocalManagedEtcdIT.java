@@ -1,4 +1,5 @@
 package io.hcp.testbed.etcd;
+import java.util.List;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -66,7 +67,7 @@ class LocalManagedEtcdIT {
             }
 
             hcp.delete("acme").await(LocalTestbed.LIMIT);
-            assertThat(new IsolationSuite(endpoint(), authority("ca"), authority("signer")).run(true))
+            assertThat(new IsolationSuite(List.of(endpoint()), authority("ca"), authority("signer")).run(true))
                     .isPositive();
             hcp.sharedDataStores().delete("shared");
         }

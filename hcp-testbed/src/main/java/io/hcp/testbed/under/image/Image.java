@@ -1,4 +1,5 @@
 package io.hcp.testbed.under.image;
+import java.util.HashMap;
 
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
@@ -145,7 +146,7 @@ public record Image(
      */
     public static List<Image> standard() {
         List<Image> images = new ArrayList<>(ofKubernetes(Programs.KUBERNETES_VERSION));
-        images.add(ofEtcd());
+        images.add(ofEtcdWithTools(Programs.version("etcd")));
         images.add(of(coredns(), Programs.provide("coredns"), "coredns"));
         images.add(of(metallb("controller"), Programs.provide("metallb-controller"), "controller"));
         images.add(of(metallb("speaker"), Programs.provide("metallb-speaker"), "speaker"));
@@ -245,28 +246,29 @@ public record Image(
                 .orElseThrow()
                 .etcdVersion();
         Program program = new Program("etcd", version);
-        return of(
-                "registry.k8s.io/etcd:v" + version,
+        return of(etcd(version),
                 Objects.requireNonNull(Programs.provide(List.of(program)).get(program)),
                 "etcd");
     }
 
-    /** Returns the standard etcd image, which includes etcdutl as the upstream image does. */
-    private static Image ofEtcd() {
-        String directory = "/usr/local/bin/";
-        return new Image(
-                etcd(),
-                Map.of(
-                        directory + "etcd", Programs.provide("etcd"),
-                        directory + "etcdutl", Programs.provide("etcdutl")),
-                Map.of("/etcd", directory + "etcd"),
+    /** Returns the image of an etcd version, which includes etcdutl as the upstream image does. */
+public static Image ofEtcdWithTools(String version) {
+  String directory = "/usr/local/bin/";
+  Map<String, Path> files = new HashMap<>();
+  Programs.provide(List.of(new Program("etcd", version), new Program("etcdutl", version))).forEach((program, file) -> files.put(directory + program.name(), file));
+  return new Image(etcd(version), files,
+Map.of("/etcd", directory + "etcd"),
                 List.of("/etcd"),
                 List.of());
     }
 
     /** Returns the name and tag of the etcd image. */
     public static String etcd() {
-        return "registry.k8s.io/etcd:v" + Programs.version("etcd");
+        return etcd(Programs.version("etcd"));
+}
+
+private static String etcd(String version) {
+return "registry.k8s.io/etcd:v" + version;
     }
 
     /** Returns the name and tag of the CoreDNS image. */

@@ -99,6 +99,23 @@ public final class EtcdIsolationCheck {
                         member.quotaBytes() / EtcdSpace.MEBIBYTE));
     }
 
+    /**
+     * Returns a warning, with a remedy, if a tenant can make the members' data differ. This is no blocker, because it
+     * would stop the tenants of every etcd before 3.7 with several members.
+     *
+     * @param etcd as for {@link #blockers}
+     */
+    public static Optional<String> divergence(EtcdClient etcd, List<URI> endpoints) {
+        if (etcd.cluster().members().size() == 1) {
+            return Optional.empty();
+        }
+        return statuses(etcd, endpoints).values().stream()
+                .map(MemberStatus::version)
+                .filter(version -> !EtcdVersions.keepsMembersEqual(version))
+                .findFirst()
+                .map(version -> "with etcd " + version + ", whoever has the etcd certificate of one tenant can make the members' data differ, which breaks all tenants. Remedy: upgrade etcd to 3.7.1 or later, or drain it into a managed etcd");
+    }
+
     private static Map<URI, MemberStatus> statuses(EtcdClient etcd, List<URI> endpoints) {
         Map<URI, MemberStatus> members = new LinkedHashMap<>();
         List<HcpException> away = new ArrayList<>();

@@ -134,20 +134,34 @@ public record StoreCheck(DataStores stores, DataStore store) {
     }
 
     /**
-     * Returns the datastore's conditions other than {@code Ready}. If a PostgreSQL server is unreachable, its
-     * conditions are omitted, because {@link #ready} reports the outage.
+     * Returns the datastore's conditions other than {@code Ready}. If the server is unreachable, its conditions are
+     * omitted, because {@link #ready} reports the outage.
      */
     List<Condition> conditions(Instant now) {
         List<Condition> conditions = new ArrayList<>(stores.operatorConditions(store));
-        if (StoreServer.isSql(store)) {
-            try (PostgresqlClient administrator = stores.database(store)) {
-                conditions.addAll(
-                        new PostgresqlConditions(store, administrator.server(), administrator.health()).at(now));
-            } catch (HcpException e) {
-                LOG.debug("could not read the conditions of datastore {}: {}", store.name(), e.getMessage());
-            }
+        try {
+            conditions.addAll(StoreServer.isSql(store) ? postgresqlConditions(now) : etcdConditions());
+        } catch (HcpException e) {
+            LOG.debug("could not read the conditions of datastore {}: {}", store.name(), e.getMessage());
         }
         return conditions;
+    }
+
+    private List<Condition> postgresqlConditions(Instant now) {
+        try (PostgresqlClient administrator = stores.database(store)) {
+            return new PostgresqlConditions(store, administrator.server(), administrator.health()).at(now);
+        }
+    }
+
+    private List<Condition> etcdConditions() {
+        if (store.managedEtcd().isPresent()) {
+            return List.of(); // Validation refuses a version whose members can diverge.
+        }
+        try (EtcdClient administrator = stores.connect(store)) {
+            return EtcdIsolationCheck.divergence(administrator, endpoints()).stream()
+                    .map(text -> new Condition("Isolated", Status.FALSE, "MembersCanDiverge", text))
+                    .toList();
+        }
     }
 
     private Obstacle blocker(String what, String remedy) {

@@ -40,10 +40,18 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                                 .withStorage(storage.withSize(storage.size().or(() -> size)))));
     }
 
-    /** Returns the etcd version in the spec, or the default for a new etcd. */
+    /** Returns the etcd version in the spec, or the default for a new etcd, to which members can be added. */
     public String version() {
-        return etcd.version()
-                .orElseGet(() -> releases().findFirst().orElseThrow().etcdVersion());
+        return etcd.version().orElseGet(ManagedEtcdSpec::forSeveralMembers);
+    }
+
+    /** Like {@link #version}, for an etcd that keeps its one member. Its default is the etcd that most tenants have. */
+    public String versionOfOneMember() {
+        return etcd.version().orElseGet(() -> releases().findFirst().orElseThrow().etcdVersion());
+    }
+
+    private static String forSeveralMembers() {
+        return releases().map(Release::etcdVersion).filter(EtcdVersions::keepsMembersEqual).findFirst().orElseThrow();
     }
 
     public Duration leafValidity() {
@@ -115,7 +123,10 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                     "use " + String.join(" or ", known) + ", or a later patch release");
             return;
         }
-        TenantControlPlane tenant = SpecDefaults.resolve(asWritten(), Optional.empty());
+        if (etcd.members() > 1 && !EtcdVersions.keepsMembersEqual(version())) {
+  problems.add("EtcdVersionNeedsOneMember", PATH + "version", version(), "use " + forSeveralMembers() + ", or one member: before 3.7, one tenant can make the data of the members differ");
+}
+TenantControlPlane tenant = SpecDefaults.resolve(asWritten(), Optional.empty());
         SpecValidator.problems(tenant, backend).stream()
                 .filter(problem -> !problem.code().equals("MembersOutOfRange"))
                 .forEach(problem ->
@@ -163,7 +174,10 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                         version(),
                         "use a release of 3.%d: etcd is never downgraded, and is upgraded by one minor version at a time"
                                 .formatted(from)));
-        size.ifPresent(least -> etcd.profile()
+        // Members are added before the pods are replaced, so both changes at once would run several old members.
+version.filter(running -> etcd.members() > 1 && !EtcdVersions.keepsMembersEqual(running) && EtcdVersions.keepsMembersEqual(version()))
+  .ifPresent(running -> problems.add("EtcdVersionNeedsOneMember", PATH + "members", etcd.members(), "use 1 until etcd " + running + " has been upgraded, then add the members"));
+size.ifPresent(least -> etcd.profile()
                 .storage()
                 .size()
                 .filter(desired -> desired.compareTo(least) < 0)

@@ -55,7 +55,7 @@ record LocalManagedEtcd(
         Optional<StoreRecord> record = StoreRecord.read(layout());
         Problems problems = new Problems();
         ManagedEtcdSpec spec = ManagedEtcdSpec.of(store).orElseThrow();
-        spec.check(LocalRules.ALL, problems);
+        spec.running(record.flatMap(StoreRecord::version).orElseGet(spec::versionOfOneMember), Optional.empty()).check(LocalRules.ALL, problems);
         if (spec.etcd().version().isPresent()) {
             spec.checkAgainst(record.flatMap(StoreRecord::version), Optional.empty(), problems);
         }
@@ -233,7 +233,7 @@ record LocalManagedEtcd(
 
     private ManagedEtcdSpec spec() {
         ManagedEtcdSpec spec = ManagedEtcdSpec.of(store).orElseThrow();
-        return spec.running(record().version().orElseGet(spec::version), Optional.empty());
+        return spec.running(record().version().orElseGet(spec::versionOfOneMember), Optional.empty());
     }
 
     private StoreRecord record() {

@@ -20,6 +20,7 @@ public final class EtcdVersions {
     private static final Map<Integer, Integer> FIRST_SAFE = Map.of(5, 33, 6, 14, 7, 1);
 
     private static final int EARLIEST_MINOR = 5;
+    private static final int FIRST_WITH_EQUAL_MEMBERS = 7;
     private static final Pattern VERSION = Pattern.compile("3\\.(\\d{1,9})\\.(\\d{1,9}).*");
 
     private EtcdVersions() {}
@@ -28,6 +29,15 @@ public final class EtcdVersions {
     public static boolean isSafe(String version) {
         int minor = minor(version);
         return minor >= EARLIEST_MINOR && part(version, 2) >= FIRST_SAFE.getOrDefault(minor, 0);
+    }
+
+    /**
+     * Returns whether all members apply a transaction alike. Before 3.7, only the member that receives a transaction checks
+     * its reads (etcd issue 18667). A tenant that adds a forbidden read to a write makes that member skip the write, while
+     * the others apply it. Their revisions then differ, which breaks all tenants.
+     */
+    public static boolean keepsMembersEqual(String version) {
+        return minor(version) >= FIRST_WITH_EQUAL_MEMBERS;
     }
 
     /** Returns 6 for {@code 3.6.16}, or -1 if the text is no version of etcd 3. */

@@ -110,9 +110,9 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         apply(store(3));
         int lost = etcd().lostLeaders();
 
-        apply(store(etcd -> etcd.version("3.7.3")));
+        apply(store(etcd -> etcd.version("3.7.5")));
 
-        assertThat(members()).allMatch(pod -> pod.object().tree().toString().contains("etcd:v3.7.3"));
+        assertThat(members()).allMatch(pod -> pod.object().tree().toString().contains("etcd:v3.7.5"));
         assertThat(etcd().lostLeaders()).isEqualTo(lost);
         List<PodView> upgraded = members();
         apply(store(3));
@@ -121,11 +121,32 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
 
     @Test
     @Tag("remedy")
+    void apply_moreMembersOfAVersionThatCanDiverge_needsAnUpgradeFirst() {
+        DataStore old = store(etcd -> etcd.members(1).version("3.6.16"));
+        apply(old);
+
+        assertRefused(store(3), "EtcdVersionNeedsOneMember");
+        assertRefused(store(etcd -> etcd.version("3.7.3")), "EtcdVersionNeedsOneMember");
+        apply(store(etcd -> etcd.members(1).version("3.7.3")));
+        assertRefused(old, "EtcdVersionStep");
+        apply(store(3));
+
+        assertThat(members()).hasSize(3).allMatch(pod -> pod.object().tree().toString().contains("etcd:v3.7.3"));
+    }
+
+    private void assertRefused(DataStore change, String code) {
+        assertThat(catchThrowableOfType(InvalidSpecException.class, () -> apply(change)).problems())
+                .extracting(Problem::code)
+                .containsExactly(code);
+    }
+
+    @Test
+    @Tag("remedy")
     void apply_imageThatCannotBePulled_keepsTheQuorumAndCanBeTakenBack() {
         apply(store(3));
-        world.pods().lackImages(image -> image.contains("3.7.3"));
+        world.pods().lackImages(image -> image.contains("3.7.5"));
 
-        assertThatThrownBy(() -> apply(store(etcd -> etcd.version("3.7.3")))).hasMessageContaining("etcd:v3.7.3");
+        assertThatThrownBy(() -> apply(store(etcd -> etcd.version("3.7.5")))).hasMessageContaining("etcd:v3.7.5");
         assertThat(members()).filteredOn(PodView::isReady).hasSize(2);
 
         apply(store(3));
@@ -141,7 +162,7 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         return Map.ofEntries(
                 Map.entry(store(1), "spec.managedEtcd.members"),
                 Map.entry(store(4), "spec.managedEtcd.members"),
-                Map.entry(store(etcd -> etcd.version("3.6.16")), "spec.managedEtcd.version"),
+                
                 Map.entry(store(etcd -> etcd.version("3.7.0")), "spec.managedEtcd.version"),
                 Map.entry(store(etcd -> etcd.leafValidity(Duration.ofMinutes(1))), "spec.managedEtcd.leafValidity"),
                 Map.entry(profile(etcd -> etcd.storage(s -> s.size("6Gi"))), "spec.managedEtcd.storage.size"),
