@@ -51,6 +51,14 @@ record StoreEtcdSteps(
         update();
     }
 
+    /** Leaves a member that is down to the next check, because the tenants can return as soon as etcd has a quorum. */
+    void finishRestore() {
+        openToTenants();
+        if (context.workloads().readyMembers().size() == context.members()) {
+            converge();
+        }
+    }
+
     /** Replaces the pods that have started a new etcd. No tenant can use them, so they all restart at once. */
     private void openToTenants() {
         List<PodView> closed = context.workloads().members().stream()
