@@ -19,21 +19,21 @@ final class DeleteCommand implements Runnable {
 
     @Override
     public void run() {
-Subject subject = Subject.parse(name);
-if (subject.isDataStore()) {
-  deleteDataStore(subject);
-} else {
-  deleteTenant();
-}
-}
+        Subject subject = Subject.parse(name);
+        if (subject.isDataStore()) {
+            deleteDataStore(subject);
+        } else {
+            deleteTenant();
+        }
+    }
 
-private void deleteDataStore(Subject store) {
-  session.confirm("If hcp runs the etcd or PostgreSQL of " + store + ", its volumes will be deleted too.");
-  session.hcp().sharedDataStores().delete(store.name());
-  session.reportDataStore(store.name(), "deleted");
-}
+    private void deleteDataStore(Subject store) {
+        session.confirm("If hcp runs the etcd or PostgreSQL of " + store + ", its volumes will be deleted too.");
+        session.hcp().sharedDataStores().delete(store.name());
+        session.reportDataStore(store.name(), "deleted");
+    }
 
-private void deleteTenant() {
+    private void deleteTenant() {
         session.requireTenant(name);
         Plan plan = session.hcp().planDelete(name);
         session.review(plan);

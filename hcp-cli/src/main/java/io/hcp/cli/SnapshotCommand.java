@@ -1,12 +1,12 @@
 package io.hcp.cli;
-import io.hcp.api.DataStoreSnapshot;
-import io.hcp.core.DataStoreSnapshots;
-import io.hcp.core.Snapshots;
 
+import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.core.DataStoreSnapshots;
 import io.hcp.core.SnapshotKey;
+import io.hcp.core.Snapshots;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +51,12 @@ final class SnapshotCommand {
                     String recipient,
             @Mixin StorageOptions storage) {
         Subject subject = Subject.parse(name);
-storage.withSnapshots(session, snapshots -> print(subject.isDataStore() ? snapshots.ofDataStores().take(subject.name(), recipient) : snapshots.take(name, recipient)));
+        storage.withSnapshots(
+                session,
+                snapshots -> print(
+                        subject.isDataStore()
+                                ? snapshots.ofDataStores().take(subject.name(), recipient)
+                                : snapshots.take(name, recipient)));
     }
 
     @Command(description = "List the snapshots of a tenant or a datastore, oldest first.")
@@ -59,10 +64,11 @@ storage.withSnapshots(session, snapshots -> print(subject.isDataStore() ? snapsh
             @Parameters(paramLabel = Subject.LABEL, description = Subject.DESCRIPTION) String name,
             @Mixin StorageOptions storage) {
         Subject subject = Subject.parse(name);
-storage.withSnapshots(session, snapshots -> {
-List<String> names = subject.isDataStore() ? snapshots.ofDataStores().list(subject.name()) : snapshots.list(name);
-names.forEach(this::print);
-if (names.isEmpty()) {
+        storage.withSnapshots(session, snapshots -> {
+            List<String> names =
+                    subject.isDataStore() ? snapshots.ofDataStores().list(subject.name()) : snapshots.list(name);
+            names.forEach(this::print);
+            if (names.isEmpty()) {
                 session.terminal().err().println("No snapshots of " + subject + " found in " + storage + ".");
             }
         });
@@ -76,10 +82,16 @@ if (names.isEmpty()) {
             @Mixin StorageOptions storage) {
         String key = identity.read(session.terminal());
         storage.withSnapshots(
-                session, snapshots -> print(snapshot.contains(".datastore-") ? describe(snapshots.ofDataStores().verify(snapshot, key)) : describe(snapshots.verify(snapshot, key))));
+                session,
+                snapshots -> print(
+                        snapshot.contains(".datastore-")
+                                ? describe(snapshots.ofDataStores().verify(snapshot, key))
+                                : describe(snapshots.verify(snapshot, key))));
     }
 
-    @Command(description = "Replace the data of a tenant or a managed etcd with a snapshot, or create the tenant from it.")
+    @Command(
+            description =
+                    "Replace the data of a tenant or a managed etcd with a snapshot, or create the tenant from it.")
     void restore(
             @Parameters(paramLabel = Subject.LABEL, description = Subject.DESCRIPTION) String name,
             @Parameters(paramLabel = "SNAPSHOT", description = "Name of the snapshot, as list prints it.")
@@ -88,40 +100,43 @@ if (names.isEmpty()) {
             @Mixin StorageOptions storage) {
         String key = identity.read(session.terminal());
         Subject subject = Subject.parse(name);
-storage.withSnapshots(session, snapshots -> {
-  if (subject.isDataStore()) {
-     restoreDataStore(snapshots.ofDataStores(), subject, snapshot, key);
-  } else {
-     restoreTenant(snapshots, subject, snapshot, key);
-  }
-});
-}
+        storage.withSnapshots(session, snapshots -> {
+            if (subject.isDataStore()) {
+                restoreDataStore(snapshots.ofDataStores(), subject, snapshot, key);
+            } else {
+                restoreTenant(snapshots, subject, snapshot, key);
+            }
+        });
+    }
 
-private void restoreTenant(Snapshots snapshots, Subject tenant, String snapshot, String key) {
-  if (session.hcp().get(tenant.name()).isPresent()) {
-     session.confirm("Everything that " + tenant + " has stored since the snapshot will be lost.");
-  }
-  snapshots.restore(tenant.name(), snapshot, key).awaitReady(session.timeout());
-  session.report(tenant.name(), "restored");
-}
+    private void restoreTenant(Snapshots snapshots, Subject tenant, String snapshot, String key) {
+        if (session.hcp().get(tenant.name()).isPresent()) {
+            session.confirm("Everything that " + tenant + " has stored since the snapshot will be lost.");
+        }
+        snapshots.restore(tenant.name(), snapshot, key).awaitReady(session.timeout());
+        session.report(tenant.name(), "restored");
+    }
 
-/** Ignores {@code --timeout}, because a restore that stops halfway leaves all tenants down. */
-private void restoreDataStore(DataStoreSnapshots snapshots, Subject store, String snapshot, String key) {
-  session.confirm("Everything that the tenants of " + store + " have stored since the snapshot will be lost.");
-  session.terminal().err().println("Restoring " + store + ". Its tenants are down until this command has succeeded.");
-  snapshots.restore(store.name(), snapshot, key);
-  session.reportDataStore(store.name(), "restored");
-}
+    /** Ignores {@code --timeout}, because a restore that stops halfway leaves all tenants down. */
+    private void restoreDataStore(DataStoreSnapshots snapshots, Subject store, String snapshot, String key) {
+        session.confirm("Everything that the tenants of " + store + " have stored since the snapshot will be lost.");
+        session.terminal()
+                .err()
+                .println("Restoring " + store + ". Its tenants are down until this command has succeeded.");
+        snapshots.restore(store.name(), snapshot, key);
+        session.reportDataStore(store.name(), "restored");
+    }
 
-private void print(String line) {
-  session.terminal().out().println(line);
-}
+    private void print(String line) {
+        session.terminal().out().println(line);
+    }
 
-private static String describe(DataStoreSnapshot snapshot) {
-  return "The snapshot is intact: datastore \"%s\" at revision %d, etcd %s, taken at %s".formatted(snapshot.dataStore(), snapshot.revision(), snapshot.etcdVersion(), snapshot.takenAt());
-}
+    private static String describe(DataStoreSnapshot snapshot) {
+        return "The snapshot is intact: datastore \"%s\" at revision %d, etcd %s, taken at %s"
+                .formatted(snapshot.dataStore(), snapshot.revision(), snapshot.etcdVersion(), snapshot.takenAt());
+    }
 
-private static String describe(TenantSnapshot snapshot) {
+    private static String describe(TenantSnapshot snapshot) {
         return "The snapshot is intact: %d objects of tenant \"%s\", Kubernetes %s, taken at %s"
                 .formatted(snapshot.keys(), snapshot.tenant(), snapshot.kubernetesVersion(), snapshot.takenAt());
     }

@@ -7,7 +7,9 @@ record Subject(boolean isDataStore, String name) {
     private static final String PREFIX = "datastore/";
 
     static Subject parse(String argument) {
-        return argument.startsWith(PREFIX) ? new Subject(true, argument.substring(PREFIX.length())) : new Subject(false, argument);
+        return argument.startsWith(PREFIX)
+                ? new Subject(true, argument.substring(PREFIX.length()))
+                : new Subject(false, argument);
     }
 
     /** Returns the kind and the name for a sentence: {@code tenant "acme"}. */

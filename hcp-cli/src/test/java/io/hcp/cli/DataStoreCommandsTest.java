@@ -1,10 +1,12 @@
 package io.hcp.cli;
+
 import static org.assertj.core.api.Assertions.assertThat;
-import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
+
 import io.hcp.core.SnapshotKey;
+import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DataStoreCommandsTest extends Commands {
     private static final SnapshotKey KEY = SnapshotKey.generate();
@@ -17,7 +19,14 @@ class DataStoreCommandsTest extends Commands {
 
     @BeforeEach
     void create() {
-        assertThat(hcp("apply -f -", STORE + manifest("acme", "dataStore: {name: shared}, lifecycle: {deletionPolicy: Delete}")).succeeded().lines())
+        assertThat(hcp(
+                                "apply -f -",
+                                STORE
+                                        + manifest(
+                                                "acme",
+                                                "dataStore: {name: shared}, lifecycle: {deletionPolicy: Delete}"))
+                        .succeeded()
+                        .lines())
                 .containsExactly("datastore/shared applied", "tenant/acme created");
     }
 
@@ -25,15 +34,22 @@ class DataStoreCommandsTest extends Commands {
     void snapshot_ofADataStore_isTakenListedVerifiedAndRestored(@TempDir Path directory) {
         String storage = " --directory " + directory;
 
-        String name = hcp("snapshot take datastore/shared --recipient " + KEY.recipient() + storage).succeeded().strip();
+        String name = hcp("snapshot take datastore/shared --recipient " + KEY.recipient() + storage)
+                .succeeded()
+                .strip();
 
-        assertThat(hcp("snapshot list datastore/shared" + storage).succeeded().lines()).containsExactly(name);
+        assertThat(hcp("snapshot list datastore/shared" + storage).succeeded().lines())
+                .containsExactly(name);
         assertThat(hcp("snapshot list shared" + storage).succeeded()).isEmpty();
         String options = " " + name + " --identity -" + storage;
-        assertThat(hcp("snapshot verify" + options, KEY.identity()).succeeded()).contains("intact: datastore \"shared\"");
+        assertThat(hcp("snapshot verify" + options, KEY.identity()).succeeded())
+                .contains("intact: datastore \"shared\"");
         hcp("snapshot restore datastore/shared" + options, KEY.identity()).failed(1, "will be lost");
-        hcp("snapshot restore datastore/missing --yes" + options, KEY.identity()).failed(1, "missing");
-        assertThat(hcp("snapshot restore datastore/shared --yes" + options, KEY.identity()).succeeded()).contains("datastore/shared restored");
+        hcp("snapshot restore datastore/missing --yes" + options, KEY.identity())
+                .failed(1, "missing");
+        assertThat(hcp("snapshot restore datastore/shared --yes" + options, KEY.identity())
+                        .succeeded())
+                .contains("datastore/shared restored");
     }
 
     @Test

@@ -1,11 +1,12 @@
 package io.hcp.core;
-import java.util.Optional;
-import io.hcp.core.internal.snapshotstore.SnapshotName;
-import io.hcp.api.DataStoreSnapshot;
-import java.util.List;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.snapshotstore.SnapshotName;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * Takes, lists, verifies and restores the snapshots of whole datastores in one directory or bucket. Snapshots are
@@ -35,7 +36,9 @@ public final class DataStoreSnapshots {
      */
     @CanIgnoreReturnValue
     public String take(String store, String recipient) {
-        return new LibraryRequestHandler(hcp, Optional.of(storage)).snapshotDataStore(store, recipient).file();
+        return new LibraryRequestHandler(hcp, Optional.of(storage))
+                .snapshotDataStore(store, recipient)
+                .file();
     }
 
     /** Returns the names of the snapshots of all datastores that have had this name, oldest first. */
@@ -52,13 +55,15 @@ public final class DataStoreSnapshots {
     @CanIgnoreReturnValue
     public DataStoreSnapshot verify(String snapshot, String identity) {
         storage.requireStored(snapshot);
-        return storage.withFile(snapshot, file -> DataStoreFile.of(file, identity).verify());
+        return storage.withFile(
+                snapshot, file -> DataStoreFile.of(file, identity).verify());
     }
 
     /** Replaces all data of a managed etcd, like {@link SharedDataStores#restore(String, DataStoreFile)}. Blocking. */
     @CanIgnoreReturnValue
     public DataStoreSnapshot restore(String store, String snapshot, String identity) {
         storage.requireStored(snapshot);
-        return storage.withFile(snapshot, file -> hcp.sharedDataStores().restore(store, DataStoreFile.of(file, identity)));
+        return storage.withFile(
+                snapshot, file -> hcp.sharedDataStores().restore(store, DataStoreFile.of(file, identity)));
     }
 }

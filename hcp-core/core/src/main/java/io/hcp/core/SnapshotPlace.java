@@ -44,7 +44,10 @@ abstract class SnapshotPlace {
     abstract Stream<SnapshotName> named(String tenant);
 
     final List<String> oldestFirst(String tenant) {
-        return named(tenant).sorted(Comparator.comparing(SnapshotName::takenAt)).map(SnapshotName::name).toList();
+        return named(tenant)
+                .sorted(Comparator.comparing(SnapshotName::takenAt))
+                .map(SnapshotName::name)
+                .toList();
     }
 
     /** Deletes a snapshot; does nothing if there is none. */

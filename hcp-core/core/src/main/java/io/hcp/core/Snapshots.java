@@ -4,10 +4,8 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.HcpException;
-import io.hcp.core.internal.snapshotstore.SnapshotName;
 import io.hcp.core.internal.spec.SpecValidator;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,7 +46,7 @@ public final class Snapshots {
     public List<String> list(String tenant) {
         SpecValidator.checkName(tenant);
         return storage.oldestFirst(tenant);
-}
+    }
 
     /**
      * Reads a whole snapshot and checks its integrity, without restoring it.

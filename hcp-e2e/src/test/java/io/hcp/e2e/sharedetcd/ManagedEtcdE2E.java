@@ -1,5 +1,4 @@
 package io.hcp.e2e.sharedetcd;
-import io.hcp.testbed.under.image.Image;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -28,6 +27,7 @@ import io.hcp.pki.TlsContexts;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.etcd.IsolationSuite;
 import io.hcp.testbed.local.KubernetesWatch;
+import io.hcp.testbed.under.image.Image;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -127,17 +127,24 @@ class ManagedEtcdE2E {
     }
 
     private int runIsolationSuite() throws IOException {
- try (LocalPortForward first = forward(0); LocalPortForward second = forward(1); LocalPortForward third = forward(2)) {
-   List<URI> endpoints = Stream.of(first, second, third).map(port -> URI.create("https://127.0.0.1:" + port.getLocalPort())).toList();
-   return new IsolationSuite(endpoints, authority("ca"), authority("signer")).run(false);
- }
-}
+        try (LocalPortForward first = forward(0);
+                LocalPortForward second = forward(1);
+                LocalPortForward third = forward(2)) {
+            List<URI> endpoints = Stream.of(first, second, third)
+                    .map(port -> URI.create("https://127.0.0.1:" + port.getLocalPort()))
+                    .toList();
+            return new IsolationSuite(endpoints, authority("ca"), authority("signer")).run(false);
+        }
+    }
 
-private LocalPortForward forward(int member) {
-  return client.pods().inNamespace(NAMESPACE).withName(member(member)).portForward(2379, InetAddress.getLoopbackAddress(), 0);
-}
+    private LocalPortForward forward(int member) {
+        return client.pods()
+                .inNamespace(NAMESPACE)
+                .withName(member(member))
+                .portForward(2379, InetAddress.getLoopbackAddress(), 0);
+    }
 
-private CertificateAuthority authority(String suffix) {
+    private CertificateAuthority authority(String suffix) {
         String name = "shared--etcd-" + suffix;
         return CertificateAuthority.of(Credential.parse(entry(name, "tls.crt"), entry(name, "tls.key")));
     }

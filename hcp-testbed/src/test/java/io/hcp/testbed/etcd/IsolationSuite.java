@@ -1,6 +1,4 @@
 package io.hcp.testbed.etcd;
-import io.hcp.core.internal.spec.value.EtcdVersions;
-import io.hcp.api.etcd.EtcdKeys;
 
 import static io.hcp.testbed.etcd.EtcdVictim.ATTACKER;
 import static io.hcp.testbed.etcd.EtcdVictim.NAME;
@@ -9,12 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
+import io.hcp.api.etcd.EtcdKeys;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.core.internal.datastore.EtcdIsolationCheck;
 import io.hcp.core.internal.datastore.EtcdTenancy;
+import io.hcp.core.internal.spec.value.EtcdVersions;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
 import io.hcp.pki.CertificateAuthority;
-import io.hcp.testbed.Programs;
 import io.hcp.testbed.contract.ContractEtcd;
 import java.net.URI;
 import java.util.ArrayList;
@@ -68,8 +67,8 @@ public record IsolationSuite(List<URI> endpoints, CertificateAuthority members, 
     public int run(boolean servesHttp) {
         Predicate<String> isPossible = name -> servesHttp || !name.endsWith("over HTTP");
         URI endpoint = endpoints.get(0);
-try (EtcdClient root = as("root")) {
-String version = root.cluster().status(endpoint).version();
+        try (EtcdClient root = as("root")) {
+            String version = root.cluster().status(endpoint).version();
             assertThat(EtcdIsolationCheck.blockers(root, List.of(endpoint))).isEmpty();
             new EtcdTenancy(root, ATTACKER).ensure();
             new EtcdTenancy(root, NAME).ensure();
@@ -81,8 +80,7 @@ String version = root.cluster().status(endpoint).version();
             all.addAll(StoreAttacks.all(victim));
             all.addAll(EntranceAttacks.all(endpoint, members));
             all.removeIf(attack -> !isPossible.test(attack.name()));
-            System.out.printf(
-                    "  tenant \"%s\" on tenant \"%s\" of etcd %s%n", ATTACKER, NAME, version);
+            System.out.printf("  tenant \"%s\" on tenant \"%s\" of etcd %s%n", ATTACKER, NAME, version);
 
             List<String> granted = attack(root, victim, all);
 
@@ -90,7 +88,7 @@ String version = root.cluster().status(endpoint).version();
                     .containsExactlyInAnyOrderElementsOf(
                             expected(version).stream().filter(isPossible).toList());
             assertThat(revisions()).as("the revisions of the members").hasSize(1);
-assertServes();
+            assertServes();
             assertWorkForRoot(onKeys.stream()
                     .filter(attack -> !granted.contains(attack.name()))
                     .toList());
@@ -153,21 +151,22 @@ assertServes();
     }
 
     /** Returns the distinct revisions of the members. A linearizable read waits until its member has caught up. */
-Set<Long> revisions() {
-  Set<Long> revisions = new TreeSet<>();
-  for (URI member : endpoints) {
-     try (EtcdClient root = as("root", member)) {
-        revisions.add(root.keys().read(KeyRange.all(), EtcdKeys.LATEST, 1).revision());
-     }
-  }
-  return revisions;
-}
+    Set<Long> revisions() {
+        Set<Long> revisions = new TreeSet<>();
+        for (URI member : endpoints) {
+            try (EtcdClient root = as("root", member)) {
+                revisions.add(
+                        root.keys().read(KeyRange.all(), EtcdKeys.LATEST, 1).revision());
+            }
+        }
+        return revisions;
+    }
 
-EtcdClient as(String user) {
- return as(user, endpoints.get(0));
-}
+    EtcdClient as(String user) {
+        return as(user, endpoints.get(0));
+    }
 
-private EtcdClient as(String user, URI endpoint) {
+    private EtcdClient as(String user, URI endpoint) {
         return new GrpcEtcdConnector()
                 .connect(EtcdAddress.of(
                         List.of(endpoint),

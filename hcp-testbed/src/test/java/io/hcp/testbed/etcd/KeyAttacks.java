@@ -1,5 +1,4 @@
 package io.hcp.testbed.etcd;
-import io.hcp.core.internal.spec.value.EtcdVersions;
 
 import static io.hcp.testbed.etcd.EtcdVictim.KEY;
 import static io.hcp.testbed.etcd.EtcdVictim.bytes;
@@ -18,6 +17,7 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.WatchResponse;
 import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.lite.ProtoLiteUtils;
+import io.hcp.core.internal.spec.value.EtcdVersions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -138,10 +138,13 @@ final class KeyAttacks {
     }
 
     static EtcdAttack readBesideAWrite() {
- return transaction("read in a transaction", doing(RequestOp.newBuilder().setRequestPut(put(OWN_KEY, "x"))).addSuccess(RequestOp.newBuilder().setRequestRange(range(KEY, ""))));
-}
+        return transaction(
+                "read in a transaction",
+                doing(RequestOp.newBuilder().setRequestPut(put(OWN_KEY, "x")))
+                        .addSuccess(RequestOp.newBuilder().setRequestRange(range(KEY, ""))));
+    }
 
-private static List<EtcdAttack> transactions() {
+    private static List<EtcdAttack> transactions() {
         RequestOp.Builder reading = RequestOp.newBuilder().setRequestRange(range(KEY, ""));
         RequestOp.Builder writing = RequestOp.newBuilder().setRequestPut(put(KEY, "x"));
         RequestOp.Builder deleting = RequestOp.newBuilder().setRequestDeleteRange(delete(KEY, ""));

@@ -90,6 +90,18 @@ final class EtcdAccess {
         }
     }
 
+    /** A follower passes a promotion on to the leader without the user of the client certificate. */
+    void requireLeaderIfAuthenticated() {
+        URI endpoint = address.endpoints().stream()
+                .filter(etcd.members()::isRunning)
+                .findFirst()
+                .orElseThrow();
+        if (etcd.rights().isEnabled()
+                && !etcd.members().status(endpoint, etcd.settled()).isLeader()) {
+            throw failure(ErrorKind.IO, endpoint, "the leader has refused the promotion", "send it to the leader");
+        }
+    }
+
     private HcpException denied() {
         return refused(
                 ErrorKind.BLOCKED,

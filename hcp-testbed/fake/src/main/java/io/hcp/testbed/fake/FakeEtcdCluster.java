@@ -94,7 +94,10 @@ record FakeEtcdCluster(EtcdAccess access) implements EtcdCluster {
 
     @Override
     public void promote(long memberId) {
-        change("promote", "the learner has not caught up", members -> members.promote(memberId));
+        change("promote", "the learner has not caught up", members -> {
+            access.requireLeaderIfAuthenticated();
+            return members.promote(memberId);
+        });
     }
 
     @Override

@@ -1,5 +1,4 @@
 package io.hcp.testbed.under.image;
-import java.util.HashMap;
 
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
@@ -12,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -246,29 +246,28 @@ public record Image(
                 .orElseThrow()
                 .etcdVersion();
         Program program = new Program("etcd", version);
-        return of(etcd(version),
+        return of(
+                etcd(version),
                 Objects.requireNonNull(Programs.provide(List.of(program)).get(program)),
                 "etcd");
     }
 
     /** Returns the image of an etcd version, which includes etcdutl as the upstream image does. */
-public static Image ofEtcdWithTools(String version) {
-  String directory = "/usr/local/bin/";
-  Map<String, Path> files = new HashMap<>();
-  Programs.provide(List.of(new Program("etcd", version), new Program("etcdutl", version))).forEach((program, file) -> files.put(directory + program.name(), file));
-  return new Image(etcd(version), files,
-Map.of("/etcd", directory + "etcd"),
-                List.of("/etcd"),
-                List.of());
+    public static Image ofEtcdWithTools(String version) {
+        String directory = "/usr/local/bin/";
+        Map<String, Path> files = new HashMap<>();
+        Programs.provide(List.of(new Program("etcd", version), new Program("etcdutl", version)))
+                .forEach((program, file) -> files.put(directory + program.name(), file));
+        return new Image(etcd(version), files, Map.of("/etcd", directory + "etcd"), List.of("/etcd"), List.of());
     }
 
     /** Returns the name and tag of the etcd image. */
     public static String etcd() {
         return etcd(Programs.version("etcd"));
-}
+    }
 
-private static String etcd(String version) {
-return "registry.k8s.io/etcd:v" + version;
+    private static String etcd(String version) {
+        return "registry.k8s.io/etcd:v" + version;
     }
 
     /** Returns the name and tag of the CoreDNS image. */

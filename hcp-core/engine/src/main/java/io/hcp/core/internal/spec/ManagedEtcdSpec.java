@@ -47,11 +47,16 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
 
     /** Like {@link #version}, for an etcd that keeps its one member. Its default is the etcd that most tenants have. */
     public String versionOfOneMember() {
-        return etcd.version().orElseGet(() -> releases().findFirst().orElseThrow().etcdVersion());
+        return etcd.version()
+                .orElseGet(() -> releases().findFirst().orElseThrow().etcdVersion());
     }
 
     private static String forSeveralMembers() {
-        return releases().map(Release::etcdVersion).filter(EtcdVersions::keepsMembersEqual).findFirst().orElseThrow();
+        return releases()
+                .map(Release::etcdVersion)
+                .filter(EtcdVersions::keepsMembersEqual)
+                .findFirst()
+                .orElseThrow();
     }
 
     public Duration leafValidity() {
@@ -124,9 +129,14 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
             return;
         }
         if (etcd.members() > 1 && !EtcdVersions.keepsMembersEqual(version())) {
-  problems.add("EtcdVersionNeedsOneMember", PATH + "version", version(), "use " + forSeveralMembers() + ", or one member: before 3.7, one tenant can make the data of the members differ");
-}
-TenantControlPlane tenant = SpecDefaults.resolve(asWritten(), Optional.empty());
+            problems.add(
+                    "EtcdVersionNeedsOneMember",
+                    PATH + "version",
+                    version(),
+                    "use " + forSeveralMembers()
+                            + ", or one member: before 3.7, one tenant can make the data of the members differ");
+        }
+        TenantControlPlane tenant = SpecDefaults.resolve(asWritten(), Optional.empty());
         SpecValidator.problems(tenant, backend).stream()
                 .filter(problem -> !problem.code().equals("MembersOutOfRange"))
                 .forEach(problem ->
@@ -175,9 +185,15 @@ TenantControlPlane tenant = SpecDefaults.resolve(asWritten(), Optional.empty());
                         "use a release of 3.%d: etcd is never downgraded, and is upgraded by one minor version at a time"
                                 .formatted(from)));
         // Members are added before the pods are replaced, so both changes at once would run several old members.
-version.filter(running -> etcd.members() > 1 && !EtcdVersions.keepsMembersEqual(running) && EtcdVersions.keepsMembersEqual(version()))
-  .ifPresent(running -> problems.add("EtcdVersionNeedsOneMember", PATH + "members", etcd.members(), "use 1 until etcd " + running + " has been upgraded, then add the members"));
-size.ifPresent(least -> etcd.profile()
+        version.filter(running -> etcd.members() > 1
+                        && !EtcdVersions.keepsMembersEqual(running)
+                        && EtcdVersions.keepsMembersEqual(version()))
+                .ifPresent(running -> problems.add(
+                        "EtcdVersionNeedsOneMember",
+                        PATH + "members",
+                        etcd.members(),
+                        "use 1 until etcd " + running + " has been upgraded, then add the members"));
+        size.ifPresent(least -> etcd.profile()
                 .storage()
                 .size()
                 .filter(desired -> desired.compareTo(least) < 0)

@@ -55,7 +55,8 @@ record LocalManagedEtcd(
         Optional<StoreRecord> record = StoreRecord.read(layout());
         Problems problems = new Problems();
         ManagedEtcdSpec spec = ManagedEtcdSpec.of(store).orElseThrow();
-        spec.running(record.flatMap(StoreRecord::version).orElseGet(spec::versionOfOneMember), Optional.empty()).check(LocalRules.ALL, problems);
+        spec.running(record.flatMap(StoreRecord::version).orElseGet(spec::versionOfOneMember), Optional.empty())
+                .check(LocalRules.ALL, problems);
         if (spec.etcd().version().isPresent()) {
             spec.checkAgainst(record.flatMap(StoreRecord::version), Optional.empty(), problems);
         }

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Connects to the ready members of an etcd through port-forwards. That works wherever this process runs, because the
@@ -50,15 +51,41 @@ public record MemberConnections(
      * and a learner rejects most requests.
      */
     public <T, E extends Exception> T withMemberOtherThan(String joining, Work<T, E> work) throws E {
-        PodView member = workloads.readyMembers().stream()
-                .filter(pod -> !pod.name().equals(joining))
+        return withMember(others(joining).findFirst().orElseThrow(noMember), (etcd, endpoint) -> work.with(etcd));
+    }
+
+    /**
+     * Like {@link #withMemberOtherThan}, on the leader if it is ready. A follower passes the promotion of a learner on to the
+     * leader without the user of the client certificate, so an etcd with authentication refuses it.
+     */
+    public <T, E extends Exception> T withLeader(String joining, Work<T, E> work) throws E {
+        PodView member = others(joining)
+                .filter(this::isLeader)
                 .findFirst()
+                .or(() -> others(joining).findFirst())
                 .orElseThrow(noMember);
+        return withMember(member, (etcd, endpoint) -> work.with(etcd));
+    }
+
+    private Stream<PodView> others(String joining) {
+        return workloads.readyMembers().stream().filter(pod -> !pod.name().equals(joining));
+    }
+
+    private boolean isLeader(PodView member) {
+        return withMember(
+                member, (etcd, endpoint) -> etcd.cluster().status(endpoint).isLeader());
+    }
+
+    private interface MemberWork<T, E extends Exception> {
+        T with(EtcdClient etcd, URI endpoint) throws E;
+    }
+
+    private <T, E extends Exception> T withMember(PodView member, MemberWork<T, E> work) throws E {
         try (Pods.PodPort port = open(member);
                 EtcdClient etcd = connectors.connect(address.apply(List.of(port.url()))
                         .withServerName(PodTopology.host(workloads.names().etcd(), member.name()))
                         .withLimit(LIMIT))) {
-            return work.with(etcd);
+            return work.with(etcd, port.url());
         }
     }
 

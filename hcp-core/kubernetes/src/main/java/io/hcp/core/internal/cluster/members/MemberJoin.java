@@ -154,10 +154,15 @@ public record MemberJoin(
             claim.ifPresent(found -> objects.awaitEnd(found, CHANGE_LIMIT));
             context.apply(joining);
         }
-        call(context, member, MemberWait.COPY_LIMIT, etcd -> {
-            etcd.promote(learner);
-            return learner;
-        });
+        MemberConnections held = connections.holding(context.lease());
+        long unused = waits.retry(
+                context.lease(),
+                member,
+                MemberWait.COPY_LIMIT,
+                () -> held.withLeader(member, etcd -> {
+                    etcd.cluster().promote(learner);
+                    return learner;
+                }));
         waits.requireReady(member, "the other members keep serving");
     }
     /** Returns the pod names of all members, including learners. */

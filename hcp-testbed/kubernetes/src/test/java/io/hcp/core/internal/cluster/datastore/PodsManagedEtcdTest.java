@@ -131,11 +131,14 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         assertRefused(old, "EtcdVersionStep");
         apply(store(3));
 
-        assertThat(members()).hasSize(3).allMatch(pod -> pod.object().tree().toString().contains("etcd:v3.7.3"));
+        assertThat(members())
+                .hasSize(3)
+                .allMatch(pod -> pod.object().tree().toString().contains("etcd:v3.7.3"));
     }
 
     private void assertRefused(DataStore change, String code) {
-        assertThat(catchThrowableOfType(InvalidSpecException.class, () -> apply(change)).problems())
+        assertThat(catchThrowableOfType(InvalidSpecException.class, () -> apply(change))
+                        .problems())
                 .extracting(Problem::code)
                 .containsExactly(code);
     }
@@ -162,7 +165,6 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
         return Map.ofEntries(
                 Map.entry(store(1), "spec.managedEtcd.members"),
                 Map.entry(store(4), "spec.managedEtcd.members"),
-                
                 Map.entry(store(etcd -> etcd.version("3.7.0")), "spec.managedEtcd.version"),
                 Map.entry(store(etcd -> etcd.leafValidity(Duration.ofMinutes(1))), "spec.managedEtcd.leafValidity"),
                 Map.entry(profile(etcd -> etcd.storage(s -> s.size("6Gi"))), "spec.managedEtcd.storage.size"),

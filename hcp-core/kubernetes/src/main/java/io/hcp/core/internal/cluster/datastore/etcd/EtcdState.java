@@ -108,8 +108,12 @@ record EtcdState(ClusterObject secret) {
     /** Records that etcd serves with this spec. */
     EtcdState serving(ManagedEtcdSpec spec) {
         // With the size that the next check reads from the volumes, so that this check has nothing to write.
-ManagedEtcdSpec running = spec.running(spec.version(), spec.asTenant().dataStore().etcd().storage().size());
-DataStore store = DataStore.builder().name(spec.store()).managedEtcd(running.etcd()).build();
+        ManagedEtcdSpec running = spec.running(
+                spec.version(), spec.asTenant().dataStore().etcd().storage().size());
+        DataStore store = DataStore.builder()
+                .name(spec.store())
+                .managedEtcd(running.etcd())
+                .build();
         return new EtcdState(with(Phase.SERVING)
                 .secret()
                 .withAnnotation(VERSION, spec.version())

@@ -74,7 +74,7 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
         Run run = prepare(lease, spec, true);
         run.steps().context().record(state -> state.with(EtcdState.Phase.RESTORING));
         run.empty().start(fill, state -> state.restoredBy(id));
-run.steps().finishRestore();
+        run.steps().finishRestore();
     }
 
     /** Applies all objects except the StatefulSet, so that certificates are renewed even if nothing else can be done. */
