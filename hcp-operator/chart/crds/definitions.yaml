@@ -7478,7 +7478,8 @@ spec:
                 format: date-time
                 type: string
               tenantId:
-                description: ID of the tenant.
+                description: ID of the tenant. For a managed etcd, an ID that changes
+                  when it starts on new volumes.
                 type: string
               version:
                 description: Kubernetes version of the tenant when the snapshot was

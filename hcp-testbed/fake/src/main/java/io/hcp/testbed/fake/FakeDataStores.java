@@ -233,4 +233,9 @@ final class FakeDataStores implements DataStores {
         Credential issued = AUTHORITY.issue(CertificateTemplate.client(user, Duration.ofDays(1)), Clock.systemUTC());
         return new EtcdIdentity(issued.certificatePem(), issued.keyPem());
     }
+
+    @Override
+    public List<URI> endpoints(DataStore spec) {
+        return StoreServer.of(spec).urls();
+    }
 }

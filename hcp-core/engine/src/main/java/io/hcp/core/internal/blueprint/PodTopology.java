@@ -363,4 +363,12 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     private static String url(String host, int port) {
         return "https://" + host + ":" + port;
     }
+
+    /**
+     * Returns the prefix of the names of a managed etcd's objects. It has two hyphens, so that it differs from the etcd of
+     * every tenant: the name of a tenant cannot end with a hyphen.
+     */
+    public static String managedEtcd(String store) {
+        return store + "--etcd";
+    }
 }

@@ -5,6 +5,7 @@ import io.hcp.api.model.PostgresqlLogin;
 import io.hcp.api.model.SharedEtcd;
 import io.hcp.api.model.SharedPostgresql;
 import io.hcp.core.internal.blueprint.PodTopology;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -21,7 +22,7 @@ public record StoreServer(String field, List<String> endpoints, Optional<String>
     /** Extracts the settings from a valid spec. */
     public static StoreServer of(DataStore spec) {
         if (spec.managedEtcd().isPresent()) {
-            String etcd = managedEtcd(spec.name());
+            String etcd = PodTopology.managedEtcd(spec.name());
             List<String> members = IntStream.range(0, spec.managedEtcd().get().members())
                     .mapToObj(number -> PodTopology.clientUrl(etcd, etcd + "-" + number))
                     .toList();
@@ -55,17 +56,14 @@ public record StoreServer(String field, List<String> endpoints, Optional<String>
         return spec.cloudNativePg().isPresent() || spec.managedEtcd().isPresent();
     }
 
-    /**
-     * Returns the prefix of the names of a managed etcd's objects. It has two hyphens, so that it differs from the etcd of
-     * every tenant: the name of a tenant cannot end with a hyphen.
-     */
-    public static String managedEtcd(String store) {
-        return store + "--etcd";
+    /** Returns the endpoints of an etcd as URLs. */
+    public List<URI> urls() {
+        return endpoints().stream().map(URI::create).toList();
     }
 
     /** Returns the name of the secret with the CA of a managed etcd's members and administrator. */
     public static String membersAuthority(String store) {
-        return managedEtcd(store) + "-ca";
+        return PodTopology.managedEtcd(store) + "-ca";
     }
 
     /** Returns true if roles log in with passwords, and false if they use certificates. */
@@ -75,6 +73,6 @@ public record StoreServer(String field, List<String> endpoints, Optional<String>
 
     /** Returns the name of the secret with the CA that signs the certificates of a managed etcd's tenants. */
     public static String tenantsAuthority(String store) {
-        return managedEtcd(store) + "-signer";
+        return PodTopology.managedEtcd(store) + "-signer";
     }
 }

@@ -8,7 +8,6 @@ import io.hcp.api.model.DataStore;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
-import io.hcp.core.internal.datastore.StoreServer;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -83,9 +82,7 @@ public interface DataStores {
     StoreAddress address(DataStore described, String tenantId);
 
     /** Returns the URLs by which the clients of {@link #connect(DataStore)} address the members of a shared etcd. */
-    default List<URI> endpoints(DataStore described) {
-        return StoreServer.of(described).endpoints().stream().map(URI::create).toList();
-    }
+    List<URI> endpoints(DataStore described);
 
     /** Returns the address and credentials for a tenant's PostgreSQL database. */
     DatabaseLogin login(DataStore described, String tenantId);

@@ -150,7 +150,9 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock, L
 
     @Override
     public List<URI> endpoints(DataStore spec) {
-        return managed(spec).map(etcd -> List.of(etcd.endpoint())).orElseGet(() -> DataStores.super.endpoints(spec));
+        return managed(spec)
+                .map(etcd -> List.of(etcd.endpoint()))
+                .orElseGet(() -> StoreServer.of(spec).urls());
     }
 
     /** Returns the endpoints, after it has started a managed etcd that was not running, for example after a reboot. */

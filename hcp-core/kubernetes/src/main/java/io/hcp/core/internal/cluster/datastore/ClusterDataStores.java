@@ -223,4 +223,9 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
     private StoreAccess access() {
         return new StoreAccess(new ProvidedSecrets(cluster, time), connectors(), time.clock());
     }
+
+    @Override
+    public List<URI> endpoints(DataStore spec) {
+        return StoreServer.of(spec).urls();
+    }
 }

@@ -19,7 +19,6 @@ import io.hcp.core.internal.blueprint.SharedEtcdConfig;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
-import io.hcp.core.internal.datastore.MemberCertificates;
 import io.hcp.core.internal.spec.ManagedEtcdSpec;
 import io.hcp.pki.Credential;
 import java.nio.charset.StandardCharsets;
@@ -142,9 +141,14 @@ public record SharedEtcdObjects(TenantNames names, ManagedEtcdSpec spec, String 
         }));
     }
 
-    /** Returns the certificate in a Secret that {@link #memberFiles} has rendered, if it needs no renewal. */
-    public static Optional<Credential> current(ClusterObject memberFiles, MemberCertificates certificates) {
-        return certificates.current(text(memberFiles, CERTIFICATE), text(memberFiles, KEY));
+    /** Returns the certificate in a Secret that {@link #memberFiles} has rendered, as PEM. */
+    public static String certificate(ClusterObject memberFiles) {
+        return text(memberFiles, CERTIFICATE);
+    }
+
+    /** Returns the private key in a Secret that {@link #memberFiles} has rendered, as PEM. */
+    public static String key(ClusterObject memberFiles) {
+        return text(memberFiles, KEY);
     }
 
     /** Returns an entry of a Secret, or an empty string. */

@@ -1,7 +1,7 @@
 package io.hcp.core.internal.cluster.render;
 
 import io.hcp.api.model.Component;
-import io.hcp.core.internal.datastore.StoreServer;
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.pki.Authority;
 import java.util.Map;
 import java.util.Optional;
@@ -58,7 +58,7 @@ public record TenantNames(String namespace, String tenant) {
 
     /** Returns the name of etcd's StatefulSet, headless Service and PodDisruptionBudget. */
     public String etcd() {
-        return dataStore().map(StoreServer::managedEtcd).orElse(tenant + "-etcd");
+        return dataStore().map(PodTopology::managedEtcd).orElse(tenant + "-etcd");
     }
 
     /**

@@ -19,6 +19,7 @@ import io.hcp.testbed.Programs;
 import io.hcp.testbed.cluster.MutatingPolicies;
 import io.hcp.testbed.maintain.StandInCluster;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -149,11 +150,11 @@ class AdmissionIT {
     /** Reports the requested size as the capacity, in place of a CSI driver. */
     private void finishExpansion() {
         await().atMost(SOON)
-                .until(() -> claim().get()
-                                .getSpec()
-                                .getResources()
-                                .getRequests()
-                                .get("storage")
+                .until(() -> Objects.requireNonNull(claim().get()
+                                        .getSpec()
+                                        .getResources()
+                                        .getRequests()
+                                        .get("storage"))
                                 .getNumericalAmount()
                                 .longValue()
                         > 8L << 30);

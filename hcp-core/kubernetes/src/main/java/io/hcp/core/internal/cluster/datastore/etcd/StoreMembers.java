@@ -94,7 +94,8 @@ record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObj
             Credential certificate = workloads
                     .objects()
                     .get(Kind.SECRET, name)
-                    .flatMap(secret -> SharedEtcdObjects.current(secret, certificates))
+                    .flatMap(secret ->
+                            certificates.current(SharedEtcdObjects.certificate(secret), SharedEtcdObjects.key(secret)))
                     .orElseGet(() -> certificates.issue(PodTopology.host(names.etcd(), name)));
             apply(rendered.memberFiles(member, authority, certificate));
         }
