@@ -1,6 +1,5 @@
 package io.hcp.testbed.fake;
 
-import io.hcp.api.Installation.Change;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;

@@ -17,7 +17,6 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.gateway.SnapshotShelf.Written;
 import io.hcp.core.internal.maintain.RequestHandler;
-import io.hcp.e2e.support.operator.Instance;
 import io.hcp.testbed.contract.ContractEtcd;
 import io.hcp.testbed.fake.UnderWorld;
 import java.io.IOException;

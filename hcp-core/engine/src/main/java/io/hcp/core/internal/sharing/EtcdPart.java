@@ -9,7 +9,6 @@ import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.DataStore;
-import io.hcp.core.internal.cluster.members.VolumeGrowth.Work;
 import io.hcp.core.internal.datastore.EtcdTenancy;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.plan.StoreState;

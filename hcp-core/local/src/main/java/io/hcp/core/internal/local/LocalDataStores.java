@@ -1,6 +1,5 @@
 package io.hcp.core.internal.local;
 
-import io.hcp.api.Installation.Change;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;

@@ -1,7 +1,6 @@
 package io.hcp.core.internal.cluster.datastore;
 
 import io.hcp.api.Condition;
-import io.hcp.api.Installation.Change;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
