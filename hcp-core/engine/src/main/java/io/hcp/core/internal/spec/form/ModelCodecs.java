@@ -63,6 +63,7 @@ import io.hcp.api.model.Rotation;
 import io.hcp.api.model.RotationPolicy;
 import io.hcp.api.model.SecretFiles;
 import io.hcp.api.model.SelectorRequirement;
+import io.hcp.api.model.ManagedEtcd;
 import io.hcp.api.model.SharedEtcd;
 import io.hcp.api.model.SharedPostgresql;
 import io.hcp.api.model.SidecarProfile;
@@ -181,6 +182,7 @@ public final class ModelCodecs {
             entry(SecretFiles.class, VolumeSchemas.SECRET),
             entry(SelectorRequirement.class, AffinitySchemas.REQUIREMENT),
             entry(SharedEtcd.class, DataStoreSchema.ETCD),
+            entry(ManagedEtcd.class, ManagedEtcdSchema.ETCD),
             entry(SharedPostgresql.class, DataStoreSchema.POSTGRESQL),
             entry(SidecarProfile.class, ControlPlaneSchemas.SIDECAR),
             entry(SpreadConstraint.class, AffinitySchemas.SPREAD),
