@@ -69,7 +69,7 @@ public record EtcdConnections(
 
     /** Returns the connections to the members of a dedicated etcd. */
     public MemberConnections members() {
-        return new MemberConnections(pods, workloads, stores.connectors(), this::address, this::noMember);
+        return new MemberConnections(pods, workloads, stores::connectors, this::address, this::noMember);
     }
 
     private HcpException noMember() {

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public record MemberConnections(
         Pods pods,
         TenantWorkloads workloads,
-        Connectors connectors,
+        Supplier<Connectors> connectors,
         Function<List<URI>, EtcdAddress> address,
         Supplier<HcpException> noMember) {
     /** The timeout for etcd requests. It is long because a compaction takes seconds for each 100,000 keys. */
@@ -43,7 +43,7 @@ public record MemberConnections(
 
     /** Returns connections that reject every request once the lease is lost. */
     public MemberConnections holding(Lease lease) {
-        return new MemberConnections(pods, workloads, connectors.holding(lease), address, noMember);
+        return new MemberConnections(pods, workloads, () -> connectors.get().holding(lease), address, noMember);
     }
 
     /**
@@ -82,7 +82,7 @@ public record MemberConnections(
 
     private <T, E extends Exception> T withMember(PodView member, MemberWork<T, E> work) throws E {
         try (Pods.PodPort port = open(member);
-                EtcdClient etcd = connectors.connect(address.apply(List.of(port.url()))
+                EtcdClient etcd = connectors.get().connect(address.apply(List.of(port.url()))
                         .withServerName(PodTopology.host(workloads.names().etcd(), member.name()))
                         .withLimit(LIMIT))) {
             return work.with(etcd, port.url());
@@ -126,7 +126,7 @@ public record MemberConnections(
                 ports.put(URI.create(PodTopology.clientUrl(workloads.names().etcd(), member.name())), open(member));
             }
             List<URI> forwarded = ports.values().stream().map(Pods.PodPort::url).toList();
-            return new ForwardedEtcd(connectors.connect(settings.apply(forwarded)), ports);
+            return new ForwardedEtcd(connectors.get().connect(settings.apply(forwarded)), ports);
         } catch (RuntimeException e) {
             ports.values().forEach(Pods.PodPort::close);
             throw e;

@@ -159,7 +159,7 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
         return new MemberConnections(
                 cluster.pods(),
                 workloads(spec.name()),
-                access.connectors(),
+                access::connectors,
                 address,
                 () -> new HcpException(
                         ErrorKind.IO,
