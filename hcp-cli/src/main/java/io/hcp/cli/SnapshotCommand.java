@@ -122,7 +122,8 @@ final class SnapshotCommand {
         session.confirm("Everything that the tenants of " + store + " have stored since the snapshot will be lost.");
         session.terminal()
                 .err()
-                .println("Restoring " + store + ". Its tenants are down until this command has succeeded.");
+                .println("Verifying the snapshot. After that, the tenants of " + store
+                        + " are down until the restore has finished.");
         snapshots.restore(store.name(), snapshot, key);
         session.reportDataStore(store.name(), "restored");
     }

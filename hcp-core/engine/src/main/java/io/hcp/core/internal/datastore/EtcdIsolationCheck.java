@@ -115,7 +115,7 @@ public final class EtcdIsolationCheck {
                 .findFirst()
                 .map(
                         version -> "with etcd " + version
-                                + ", whoever has the etcd certificate of one tenant can make the members' data differ, which breaks all tenants. Remedy: upgrade etcd to 3.7.1 or later, or drain it into a managed etcd");
+                                + ", a client with the etcd certificate of one tenant can make the members' data differ, which breaks all tenants. Remedy: upgrade etcd to 3.7.1 or later, or drain it into a managed etcd");
     }
 
     private static Map<URI, MemberStatus> statuses(EtcdClient etcd, List<URI> endpoints) {

@@ -10,7 +10,6 @@ import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.ManagedEtcd;
 import io.hcp.api.model.Quantity;
-import io.hcp.core.internal.datastore.EtcdSpace;
 import io.hcp.core.internal.datastore.EtcdTenancy;
 import io.hcp.core.internal.datastore.KeyRemoval;
 import io.hcp.core.internal.gateway.DataStores;
@@ -21,9 +20,13 @@ import io.hcp.core.internal.spec.value.EtcdQuota;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Replaces all data of a managed etcd with that of a snapshot. */
 record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot) {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreRestore.class);
+
     /**
      * Reads the whole snapshot before it changes anything.
      *
@@ -61,7 +64,8 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
 
     private static void requireRoom(ManagedEtcd etcd, long bytes) {
         Quantity quota = EtcdQuota.of(etcd.profile());
-        if (bytes > EtcdSpace.NEARLY * quota.bytes()) {
+        // The database file needs more space than the keys and values.
+        if (2 * bytes > quota.bytes()) {
             throw new InvalidSpecException(Problem.of(
                     "QuotaTooSmall",
                     "spec.managedEtcd.quotaBackendBytes",
@@ -71,8 +75,8 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
     }
 
     /**
-     * Lets in the tenants whose data in the snapshot is complete. Other existing tenants lose their keys, which are partial
-     * or outdated, and stay out: the nodes of a tenant that served an empty cluster would remove their pods. The keys of
+     * Grants access to the tenants whose data in the snapshot is complete. Other existing tenants lose their keys, which are partial
+     * or outdated, and get no access: the nodes of a tenant that served an empty cluster would remove their pods. The keys of
      * tenants that do not exist are kept without an owner, because they may be created again.
      */
     private void admitTenants(DataStore store, EtcdClient etcd, Set<String> complete, String place) {
@@ -84,6 +88,12 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
                     EtcdTenancy tenancy = new EtcdTenancy(etcd, id);
                     if (!complete.contains(id) || !tenant.dataStore().name().equals(Optional.of(store.name()))) {
                         KeyRemoval.removeAll(etcd.keys(), tenancy.keys());
+                        if (tenant.dataStore().name().equals(Optional.of(store.name()))) {
+                            LOG.warn(
+                                    "tenant {} was not active in datastore {} when the snapshot was taken. It has no data until you restore its own snapshot",
+                                    tenant.name(),
+                                    store.name());
+                        }
                     } else if (!etcd.keys().names(tenancy.keys(), 1).isEmpty()) {
                         EtcdPart.note(etcd, id, new PartOwner(place, tenant.name()).toString());
                         tenancy.ensure();

@@ -134,7 +134,7 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                     PATH + "version",
                     version(),
                     "use " + forSeveralMembers()
-                            + ", or one member: before 3.7, one tenant can make the data of the members differ");
+                            + ": before 3.7, one tenant can make the data of several members differ");
         }
         TenantControlPlane tenant = SpecDefaults.resolve(asWritten(), Optional.empty());
         SpecValidator.problems(tenant, backend).stream()
@@ -184,15 +184,6 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                         version(),
                         "use a release of 3.%d: etcd is never downgraded, and is upgraded by one minor version at a time"
                                 .formatted(from)));
-        // Members are added before the pods are replaced, so both changes at once would run several old members.
-        version.filter(running -> etcd.members() > 1
-                        && !EtcdVersions.keepsMembersEqual(running)
-                        && EtcdVersions.keepsMembersEqual(version()))
-                .ifPresent(running -> problems.add(
-                        "EtcdVersionNeedsOneMember",
-                        PATH + "members",
-                        etcd.members(),
-                        "use 1 until etcd " + running + " has been upgraded, then add the members"));
         size.ifPresent(least -> etcd.profile()
                 .storage()
                 .size()

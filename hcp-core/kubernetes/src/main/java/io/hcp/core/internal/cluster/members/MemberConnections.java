@@ -82,9 +82,12 @@ public record MemberConnections(
 
     private <T, E extends Exception> T withMember(PodView member, MemberWork<T, E> work) throws E {
         try (Pods.PodPort port = open(member);
-                EtcdClient etcd = connectors.get().connect(address.apply(List.of(port.url()))
-                        .withServerName(PodTopology.host(workloads.names().etcd(), member.name()))
-                        .withLimit(LIMIT))) {
+                EtcdClient etcd = connectors
+                        .get()
+                        .connect(address.apply(List.of(port.url()))
+                                .withServerName(
+                                        PodTopology.host(workloads.names().etcd(), member.name()))
+                                .withLimit(LIMIT))) {
             return work.with(etcd, port.url());
         }
     }

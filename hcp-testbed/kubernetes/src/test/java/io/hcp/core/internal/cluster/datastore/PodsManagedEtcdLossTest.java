@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -146,6 +147,22 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
         apply(store(3));
         assertSettled(store(3));
         assertThat(stored(ACME)).containsExactly("one");
+    }
+
+    @Test
+    @Tag("data-safety")
+    void restore_podDoesNotTerminate_isRefusedBeforeAVolumeIsDeleted(@TempDir Path directory) {
+        begin(3);
+        DataStoreFile snapshot = snapshot(directory);
+        write(ACME, "two");
+        world.applyAsOther(
+                object("Pod shared--etcd-2").with(List.of("example.com/lost-node"), "metadata", "finalizers"));
+        world.destroy("Pod shared--etcd-2");
+
+        assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().restore("shared", snapshot)))
+                .hasMessageContaining("pod shared--etcd-2 does not terminate");
+
+        assertThat(stored(ACME)).containsExactly("one", "two");
     }
 
     @Test

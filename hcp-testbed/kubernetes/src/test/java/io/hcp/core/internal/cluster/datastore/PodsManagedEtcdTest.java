@@ -121,19 +121,22 @@ class PodsManagedEtcdTest extends ManagedEtcdPods {
 
     @Test
     @Tag("remedy")
-    void apply_moreMembersOfAVersionThatCanDiverge_needsAnUpgradeFirst() {
-        DataStore old = store(etcd -> etcd.members(1).version("3.6.16"));
-        apply(old);
+    void apply_moreMembersOfAVersionThatCanDiverge_needsAnUpgrade() {
+        apply(store(etcd -> etcd.members(1).version("3.6.16")));
 
         assertRefused(store(3), "EtcdVersionNeedsOneMember");
-        assertRefused(store(etcd -> etcd.version("3.7.3")), "EtcdVersionNeedsOneMember");
-        apply(store(etcd -> etcd.members(1).version("3.7.3")));
-        assertRefused(old, "EtcdVersionStep");
-        apply(store(3));
+        apply(store(etcd -> etcd.version("3.7.3")));
 
         assertThat(members())
                 .hasSize(3)
                 .allMatch(pod -> pod.object().tree().toString().contains("etcd:v3.7.3"));
+    }
+
+    @Test
+    void apply_olderMinorVersion_isRefused() {
+        apply(store(1));
+
+        assertRefused(store(etcd -> etcd.members(1).version("3.6.16")), "EtcdVersionStep");
     }
 
     private void assertRefused(DataStore change, String code) {

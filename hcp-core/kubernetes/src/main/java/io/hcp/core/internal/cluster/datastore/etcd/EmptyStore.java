@@ -30,6 +30,8 @@ import java.util.stream.Stream;
  */
 record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections connections, Clock clock) {
     private static final Duration STRAGGLERS = Duration.ofMinutes(2);
+    private static final String STUCK =
+            "check its finalizers; if its node is switched off, run kubectl delete pod --force for the etcd pod on that node; then try again";
 
     /** Starts etcd, enables authentication, lets {@code fill} write to it, and then records that it has data.
      *
@@ -73,6 +75,15 @@ record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections c
                                 .isPresent());
     }
 
+    /** Throws if a pod does not terminate, as on a lost node. That pod would stop a restore after the other volumes are gone. */
+    static void requireRemovable(TenantWorkloads workloads) {
+        for (PodView pod : workloads.members()) {
+            if (pod.isDeleting() && !workloads.objects().awaitEnd(pod.object(), STRAGGLERS)) {
+                throw new HcpException(ErrorKind.BLOCKED, "pod " + pod.name() + " does not terminate", STUCK);
+            }
+        }
+    }
+
     /** Deletes the members and their volumes, and waits until they are gone. */
     static void removeMembers(TenantWorkloads workloads, Lease lease) {
         ClusterObjects objects = workloads.objects();
@@ -83,10 +94,7 @@ record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections c
         doomed.forEach(object -> objects.delete(lease, object));
         for (ClusterObject object : doomed) {
             if (!objects.awaitEnd(object, WorkloadWatch.LIMIT)) {
-                throw new HcpException(
-                        ErrorKind.TIMEOUT,
-                        object + " still exists after " + WorkloadWatch.LIMIT,
-                        "check its finalizers and its node, then try again");
+                throw new HcpException(ErrorKind.TIMEOUT, object + " still exists after " + WorkloadWatch.LIMIT, STUCK);
             }
         }
     }

@@ -72,6 +72,7 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
     /** Replaces etcd with a new one, and lets {@code fill} write to it before tenants can connect. */
     public void replaceData(Lease lease, DataStore spec, String id, Consumer<EtcdClient> fill) {
         Run run = prepare(lease, spec, true);
+        EmptyStore.requireRemovable(workloads(spec.name()));
         run.steps().context().record(state -> state.with(EtcdState.Phase.RESTORING));
         run.empty().start(fill, state -> state.restoredBy(id));
         run.steps().finishRestore();

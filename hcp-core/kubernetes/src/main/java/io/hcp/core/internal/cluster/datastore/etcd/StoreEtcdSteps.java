@@ -51,11 +51,21 @@ record StoreEtcdSteps(
         update();
     }
 
-    /** Leaves a member that is down to the next check, because the tenants can return as soon as etcd has a quorum. */
+    /**
+     * Lets the tenants return, and leaves all other problems to the next check. A restore that was reported as failed would be
+     * repeated, which discards the writes since then.
+     */
     void finishRestore() {
         openToTenants();
         if (context.workloads().readyMembers().size() == context.members()) {
-            converge();
+            try {
+                converge();
+            } catch (HcpException e) {
+                LOG.warn(
+                        "datastore {} is restored, but needs a repair: {}",
+                        context.status().store(),
+                        e.getMessage());
+            }
         }
     }
 
