@@ -1,14 +1,14 @@
 ---
-outcome: "FAILED"
-commit: "6eec77e7"
-inputs: "c117a31fc6b28740"
+outcome: "PASSED"
+commit: "b9247aeb"
+inputs: "dd0d3d16d0c4a63a"
 date: "2026-12-30"
 hardware: "2 cores, 24 GiB"
-seconds: 1157
+seconds: 536
 figures:
 - "the isolation suite passed with 94 attempts"
-problems:
-- "Failed: `managedEtcd_faultsAndARestore_loseNoAcknowledgedWrite`: Lambda expression\
-  \ in io.hcp.e2e.sharedetcd.ManagedEtcdE2E expected the predicate to return true\
-  \ but it returned false for input of \"[\\\"5050531f-e89c-4001-919d-55a13cca735f\\\
-  \",\\\"f792529b-2b46-402a-81d1-..."
+- "5 tenants lost none of 8014 acknowledged writes while a member was killed, a volume\
+  \ was deleted and the certificates were renewed"
+- "105 s after a TenantOperation asked for a restore, all tenants had exactly the\
+  \ 8066 ConfigMaps of the snapshot, and earlier watches got 410 Gone"
+problems: []
