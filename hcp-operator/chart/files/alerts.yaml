@@ -101,7 +101,7 @@ groups:
       - alert: DataStoreAtRisk
         expr: |
           max by (tenant_namespace, datastore, reason) (hcp_datastore_condition{type="Ready", reason="NearlyFull"}
-            or hcp_datastore_condition{type=~"ContinuousArchiving|LastBackupSucceeded|ConnectionsAvailable|DatastoreMembersReady", status="False"})
+            or hcp_datastore_condition{type=~"ContinuousArchiving|LastBackupSucceeded|ConnectionsAvailable|DatastoreMembersReady|Isolated", status="False"})
         for: 15m
         labels: {severity: warning}
         annotations:

@@ -203,6 +203,18 @@ tests:
             exp_annotations:
               summary: Datastore ns/db reports ContinuousArchivingFailing.
               runbook_url: docs/troubleshooting/alerts.md#datastoreatrisk
+  - name: DataStoreAtRisk without isolation
+    interval: 1m
+    input_series:
+      - {series: 'hcp_datastore_condition{tenant_namespace="ns", datastore="etcd", type="Isolated", status="False", reason="MembersCanDiverge"}', values: 1+0x60}
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: DataStoreAtRisk
+        exp_alerts:
+          - exp_labels: {severity: warning, tenant_namespace: ns, datastore: etcd, reason: MembersCanDiverge}
+            exp_annotations:
+              summary: Datastore ns/etcd reports MembersCanDiverge.
+              runbook_url: docs/troubleshooting/alerts.md#datastoreatrisk
   - name: OperatorDown
     interval: 1m
     input_series:
