@@ -17,6 +17,7 @@ record Actions(
         NodeFaults nodes,
         LabelUpdates updates,
         Moves moves,
+        ManagedStore managed,
         Model model) {
     /** The step had no object to act on. */
     static final String NOTHING = "nothing";
@@ -73,6 +74,9 @@ record Actions(
             case UPDATE -> updates.update(process, choice);
             case KUBECTL_FLEET -> model.hasKamaji() ? commands.requestAdoption(choice) : commands.requestWaves(choice);
             case MOVE -> moves.request(process, choice);
+            case ENTER_MANAGED_ETCD ->
+                managed.isDeclared() ? moves.request(process, ManagedStore.NAME, choice) : managed.create(choice);
+            case MANAGED_ETCD_FAULT -> managed.disturb(process, choice);
             case BUCKET -> calls.snapshot(process);
         };
     }

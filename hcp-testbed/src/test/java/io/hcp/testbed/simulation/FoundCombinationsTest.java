@@ -276,4 +276,13 @@ class FoundCombinationsTest {
                 .contains("operator cut off")
                 .doesNotContain("replica withdrawn");
     }
+
+    @Test
+    @Tag("remedy")
+    void deleteManagedEtcd_gitCreatesItsTenantAgainFirst_saysToDeleteThatTenant() {
+        assertThat(
+                        run(
+                                "43,ONE_MEMBER,SNAPSHOT,ENTER_MANAGED_ETCD:3386:48000,ENTER_MANAGED_ETCD:3247:20000,MANAGED_ETCD_FAULT:1948:300,MANAGED_ETCD_FAULT:1654:20000,DELETE:4123:20000,MANAGED_ETCD_FAULT:7221:1000"))
+                .contains("remedy: delete the new tenant");
+    }
 }

@@ -33,8 +33,16 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
     /** Long enough for a rotation to finish. */
     private static final int AFTER_ROTATION = 180_000;
 
-    private static final Set<Action> ADDED_AT_THE_END =
-            Set.of(Action.OLDER_OBJECT, Action.NODE_FAULT, Action.UPDATE, Action.KUBECTL_FLEET, Action.MOVE);
+    private static final int TO_CREATE_ETCD = 40_000;
+
+    private static final Set<Action> ADDED_AT_THE_END = Set.of(
+            Action.OLDER_OBJECT,
+            Action.NODE_FAULT,
+            Action.UPDATE,
+            Action.KUBECTL_FLEET,
+            Action.MOVE,
+            Action.ENTER_MANAGED_ETCD,
+            Action.MANAGED_ETCD_FAULT);
 
     enum Store {
         ONE_MEMBER,
@@ -110,7 +118,11 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         /** A TenantOperation for an adoption, or for an upgrade in waves. */
         KUBECTL_FLEET,
         /** See {@link Moves}. */
-        MOVE
+        MOVE,
+        /** Creates the {@link ManagedStore}, or moves the tenant into it if it exists. */
+        ENTER_MANAGED_ETCD,
+        /** Changes or damages the {@link ManagedStore}. */
+        MANAGED_ETCD_FAULT
     }
 
     /**
@@ -154,7 +166,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                                 nodeFaults(seed, actions),
                                 updates(seed, actions),
                                 fleetRequests(seed, actions),
-                                moves(seed, actions))
+                                moves(seed, actions),
+                                managedEtcd(seed, actions))
                         .flatMap(part -> part)
                         .toList());
     }
@@ -200,6 +213,20 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         Random random = new Random(new SplittableRandom(~seed).nextLong());
         return IntStream.range(0, seed % 3 == 1 ? 10 : 0)
                 .mapToObj(i -> step(i % 3 == 1 ? Action.MOVE : oneOf(actions, random), random));
+    }
+
+    /** Returns further steps for a fifth of the seeds, like {@link #olderObjects}. None of these histories has nodes. */
+    private static Stream<Step> managedEtcd(long seed, List<Action> actions) {
+        Random random = new Random(new SplittableRandom(~seed).split().nextLong());
+        return IntStream.range(0, seed % 5 == 3 ? 10 : 0)
+                .mapToObj(i -> i < 2
+                        ? new Step(
+                                Action.ENTER_MANAGED_ETCD,
+                                random.nextInt(10_000),
+                                oneOf(PAUSES, random) + (i == 0 ? TO_CREATE_ETCD : 0))
+                        : step(
+                                i % 2 == 0 ? Action.MANAGED_ETCD_FAULT : i == 7 ? Action.MOVE : oneOf(actions, random),
+                                random));
     }
 
     private static Step step(Action action, Random random) {

@@ -46,6 +46,7 @@ final class Model {
     private final SnapshotFiles snapshots;
     private final Trace trace;
     private final Databases databases;
+    private final ManagedStore managed;
     private final History.Store store;
     private final List<Object> neighbour;
     private final String id;
@@ -82,6 +83,7 @@ final class Model {
     private enum Driver {
         DEDICATED,
         SHARED_ETCD,
+        MANAGED_ETCD,
         POSTGRESQL;
 
         static Driver of(History.Store store) {
@@ -89,11 +91,18 @@ final class Model {
         }
     }
 
-    Model(UnderWorld world, SnapshotFiles snapshots, Trace trace, Databases databases, History.Store store) {
+    Model(
+            UnderWorld world,
+            SnapshotFiles snapshots,
+            Trace trace,
+            Databases databases,
+            ManagedStore managed,
+            History.Store store) {
         this.world = world;
         this.snapshots = snapshots;
         this.trace = trace;
         this.databases = databases;
+        this.managed = managed;
         this.store = store;
         this.id = store == History.Store.ADOPTED ? KamajiWorld.SCHEMA : ID;
         this.keys = new KeyInvariants(world, trace, restoredPods);
@@ -106,7 +115,7 @@ final class Model {
     }
 
     private StoredSecrets secrets() {
-        String root = driver == Driver.SHARED_ETCD ? "/" + id : "/registry";
+        String root = driver == Driver.SHARED_ETCD || driver == Driver.MANAGED_ETCD ? "/" + id : "/registry";
         return new StoredSecrets(() -> datastores().stream().findFirst(), root + "/secrets/default/");
     }
 
@@ -115,9 +124,7 @@ final class Model {
         List<Driver> used = readyPods(ObjectMetadata.CONTROL_PLANE)
                 .filter(pod -> store != History.Store.ADOPTED && !restoredPods.isExempt(pod))
                 .map(PodView::new)
-                .map(pod -> pod.runs("kine")
-                        ? Driver.POSTGRESQL
-                        : pod.mentions("--etcd-prefix=/" + id) ? Driver.SHARED_ETCD : Driver.DEDICATED)
+                .map(this::driverOf)
                 .distinct()
                 .toList();
         Violation.require(used.size() <= 1, "replicas use two datastores", () -> used);
@@ -126,6 +133,16 @@ final class Model {
             driver = used.get(0);
             world.apiServers().serve(Platform.NAME, secrets());
         }
+    }
+
+    private Driver driverOf(PodView replica) {
+        if (replica.runs("kine")) {
+            return Driver.POSTGRESQL;
+        }
+        if (replica.mentions(ManagedStore.ETCD)) {
+            return Driver.MANAGED_ETCD;
+        }
+        return replica.mentions("--etcd-prefix=/" + id) ? Driver.SHARED_ETCD : Driver.DEDICATED;
     }
 
     /** Whether the tenant has served, and has not been deleted with its CAs since. */
@@ -304,7 +321,8 @@ final class Model {
     private Optional<FakeEtcd> part(Driver kind, String tenantId) {
         return kind == Driver.POSTGRESQL
                 ? databases.serve(tenantId)
-                : Optional.of(world.etcd()).filter(etcd -> etcd.users().containsKey(tenantId));
+                : (kind == Driver.MANAGED_ETCD ? managed.etcd() : Optional.of(world.etcd()))
+                        .filter(etcd -> etcd.users().containsKey(tenantId));
     }
 
     private void followDeletion() {

@@ -16,15 +16,19 @@ record Moves(Administrator administrator, Platform platform, Model model, Histor
     /** The refusals that last until the user changes {@code dataStore}. A move that is merely stuck matches none. */
     private static final Pattern REFUSED = Pattern.compile(
             "the move to .* has failed|encrypted with KMS, and|would go backwards|while its Kubernetes version changes"
-                    + "|while its keys are rotated|spec\\.dataStore\\.(name|moveFrom) is \"");
+                    + "|while its keys are rotated|cancel their moves|spec\\.dataStore\\.(name|moveFrom) is \"");
 
     String request(SimulatedProcess process, Random choice) {
+        return request(process, History.oneOf(STORES, choice), choice);
+    }
+
+    String request(SimulatedProcess process, String target, Random choice) {
         Optional<String> location = location().filter(any -> kind != History.Store.ADOPTED);
         if (location.isEmpty()) {
             return Actions.NOTHING;
         }
         administrator.apply(platform.store(Platform.OTHER_STORE));
-        String target = History.oneOf(STORES, choice);
+
         platform.move(location.get(), target);
         TenantControlPlane spec = platform.tenant();
         boolean byCall = choice.nextBoolean();

@@ -62,6 +62,11 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             administrator.update(tenant.withAnnotation(UpgradeState.ANNOTATION, null));
             return Optional.of("try the release again");
         }
+        if (problem.contains("delete them if they are new") && !model.hasAuthorities() && !tenant.isDeleting()) {
+            world.destroy(Model.TENANT);
+            actions.managed().awaitDeletion();
+            return Optional.of("delete the new tenant of a DataStore that is being deleted");
+        }
         Matcher operation = FAILED_OPERATION.matcher(problem);
         if (operation.find()) {
             world.destroy(operation.group(1));
@@ -149,14 +154,13 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
     }
 
     private List<ClusterObject> deletedClaimsWithData() {
-        return new Administrator(world)
-                .all(Kind.VOLUME_CLAIM).stream()
-                        .filter(claim -> claim.isDeleting() && world.hasData(claim))
-                        .toList();
+        return claims().stream()
+                .filter(claim -> claim.isDeleting() && world.hasData(claim))
+                .toList();
     }
 
     private boolean hasQuorumOfClaims() {
-        List<ClusterObject> claims = new Administrator(world).all(Kind.VOLUME_CLAIM);
+        List<ClusterObject> claims = claims();
         return 2 * claims.stream().filter(world::hasData).count() > claims.size();
     }
 
@@ -168,11 +172,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
 
     /** Returns a claim that still has data. An administrator would find it in the members' logs. */
     private Optional<String> claimWithData() {
-        return new Administrator(world)
-                .all(Kind.VOLUME_CLAIM).stream()
-                        .filter(world::hasData)
-                        .map(ClusterObject::name)
-                        .findFirst();
+        return claims().stream().filter(world::hasData).map(ClusterObject::name).findFirst();
     }
 
     /** Returns the latest snapshot of the current tenant. An earlier tenant of the same name has a different CA. */
@@ -185,5 +185,13 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                         .map(pem -> snapshot.head().secrets().containsValue(Octets.utf8(pem)))
                         .orElse(true))
                 .reduce((older, newer) -> newer);
+    }
+
+    /** Returns the claims of the tenant's own etcd. */
+    private List<ClusterObject> claims() {
+        return new Administrator(world)
+                .all(Kind.VOLUME_CLAIM).stream()
+                        .filter(claim -> claim.name().contains(Platform.NAME))
+                        .toList();
     }
 }

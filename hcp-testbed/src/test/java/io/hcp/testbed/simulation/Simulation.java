@@ -39,6 +39,7 @@ public final class Simulation {
     private final UnderWorld world = SharingWorld.open();
     private final Trace trace = new Trace(world.time());
     private final Databases databases = new Databases(world.time());
+    private final ManagedStore managed = new ManagedStore(world, trace);
     private final List<SimulatedProcess> started = new ArrayList<>();
     private final List<SimulatedProcess> processes = new ArrayList<>();
     private final List<String> story = new ArrayList<>();
@@ -100,7 +101,7 @@ public final class Simulation {
         Platform platform = new Platform(world, history);
         prepareStore();
         createNeighbour(platform);
-        Model model = new Model(world, snapshots, trace, databases, history.store());
+        Model model = new Model(world, snapshots, trace, databases, managed, history.store());
         Actions actions = new Actions(
                 world,
                 new Calls(platform, model, snapshots),
@@ -108,6 +109,7 @@ public final class Simulation {
                 nodes,
                 new LabelUpdates(world, trace),
                 new Moves(new Administrator(world), platform, model, history.store()),
+                managed,
                 model);
         if (history.store() == History.Store.ADOPTED) {
             adopt(platform, model, actions);
@@ -204,7 +206,10 @@ public final class Simulation {
         Remedies remedies = new Remedies(world, actions, model, snapshots);
         for (long round = 0; round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES); round++) {
             actions.moves().followRemedy().ifPresent(remedy -> tell("remedy: " + remedy, ""));
-            actions.commands().sync();
+            managed.sync();
+            if (!managed.isDeletionAwaited()) {
+                actions.commands().sync();
+            }
             if (model.hasKamaji()) {
                 String unused = round % 2 == 0
                         ? actions.calls().adopt(processes.get(0))
@@ -256,7 +261,8 @@ public final class Simulation {
                         || (CREDENTIALS.contains(object.kind())
                                 && !object.text("status", "phase").equals(Optional.of("Issued"))))
                 .map(object -> object.kind() + " is pending: " + object.name() + " " + object.object("status"))
-                .findFirst();
+                .findFirst()
+                .or(managed::problem);
     }
 
     private boolean isReady(String id) {

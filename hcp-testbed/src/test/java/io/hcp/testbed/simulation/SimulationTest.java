@@ -52,6 +52,16 @@ class SimulationTest {
         assertThat(result.trace().counts()).containsKey("update acknowledged");
     }
 
+    @Test
+    void history_withAManagedEtcd_servesFromItWhileAVolumeIsLost() {
+        Simulation.Result result = Simulation.run(History.parse(
+                "1,SHARED,RETAIN,ENTER_MANAGED_ETCD:1:60000,ENTER_MANAGED_ETCD:2:120000,MANAGED_ETCD_FAULT:1:60000"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.trace().counts())
+                .containsKeys("moved from SHARED_ETCD to MANAGED_ETCD", "volume of the managed etcd lost");
+    }
+
     /** Both histories break an invariant if the rotation does not wait for terminating replicas. */
     @ParameterizedTest
     @CsvSource({"3, node-2 is lost", "7, are lost together"})

@@ -52,7 +52,10 @@ record StoreObjects(UnderCluster cluster) {
                     ErrorKind.BLOCKED,
                     "datastore \"%s\" is being deleted, and will be removed as soon as no tenant uses it"
                             .formatted(found.object().name()),
-                    "create a DataStore with another name, and use it for new tenants and for tenants restored from snapshots");
+                    "create a DataStore with another name, and use it for new tenants and for tenants restored from snapshots"
+                            + (found.hasCluster()
+                                    ? ". Its deletion also waits for tenants that only name it: cancel their moves, or delete them if they are new, until it is gone"
+                                    : ""));
         }
     }
 }
