@@ -2,7 +2,9 @@ package io.hcp.cli;
 
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.DataStorePlan;
 import io.hcp.api.plan.Plan;
+import io.hcp.core.SharedDataStores;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -26,7 +28,9 @@ final class ApplyCommand implements Runnable {
     public void run() {
         ManifestFile objects = ManifestFile.read(session.terminal(), file);
         for (DataStore store : objects.dataStores()) {
-            session.hcpIn(objects.namespaceOf(store)).sharedDataStores().apply(store);
+            SharedDataStores stores = session.hcpIn(objects.namespaceOf(store)).sharedDataStores();
+            review(stores.plan(store));
+            stores.apply(store);
             session.reportDataStore(store.name(), "applied");
         }
         // Plan all tenants first, so that an invalid one stops the command before any tenant is changed.
@@ -42,6 +46,16 @@ final class ApplyCommand implements Runnable {
                 session.execute(session.hcp(spec), plan);
                 session.report(spec.name(), plan.createsTenant() ? "created" : "configured");
             }
+        }
+    }
+
+    /** Leaves the blockers to {@code apply}, which repairs what it can before it reports them. */
+    private void review(DataStorePlan plan) {
+        if (!plan.steps().isEmpty()) {
+            session.terminal().err().println(plan);
+        }
+        if (!plan.irreversible().isEmpty()) {
+            session.confirm("This cannot be undone for datastore \"" + plan.dataStore() + "\".");
         }
     }
 }

@@ -1,6 +1,11 @@
 package io.hcp.cli;
 
+import io.hcp.api.model.DataStore;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.Plan;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -20,7 +25,7 @@ final class PlanCommand implements Callable<Integer> {
         @Option(
                 names = {"-f", "--filename"},
                 paramLabel = "FILE",
-                description = "YAML or JSON with tenants; - for standard input.")
+                description = "YAML or JSON with tenants and datastores; - for standard input.")
         private Optional<String> file = Optional.empty();
 
         @Parameters(paramLabel = "TENANT", description = "Name of an existing tenant.")
@@ -41,17 +46,29 @@ final class PlanCommand implements Callable<Integer> {
     public Integer call() {
         if (subject.file.isEmpty()) {
             session.requireTenant(subject.name);
+            Plan plan = session.hcp().plan(subject.name);
+            print(plan);
+            return plan.obstacles().isEmpty() ? 0 : 1;
         }
-        List<Plan> plans = subject.file
-                .map(file -> ManifestFile.read(session.terminal(), file).tenants().stream()
-                        .map(spec -> session.hcp(spec).plan(spec))
-                        .toList())
-                .orElseGet(() -> List.of(session.hcp().plan(subject.name)));
-        for (Plan plan : plans) {
-            session.terminal()
-                    .out()
-                    .println(format.map(chosen -> chosen.write(plan)).orElseGet(plan::toString));
+        ManifestFile objects = ManifestFile.read(session.terminal(), subject.file.get());
+        List<Obstacle> blockers = new ArrayList<>();
+        for (DataStore store : objects.dataStores()) {
+            DataStorePlan plan =
+                    session.hcpIn(objects.namespaceOf(store)).sharedDataStores().plan(store);
+            print(plan);
+            blockers.addAll(plan.obstacles());
         }
-        return plans.stream().allMatch(plan -> plan.obstacles().isEmpty()) ? 0 : 1;
+        for (TenantControlPlane tenant : objects.tenants()) {
+            Plan plan = session.hcp(tenant).plan(tenant);
+            print(plan);
+            blockers.addAll(plan.obstacles());
+        }
+        return blockers.isEmpty() ? 0 : 1;
+    }
+
+    private void print(Object plan) {
+        session.terminal()
+                .out()
+                .println(format.map(chosen -> chosen.write(plan)).orElseGet(plan::toString));
     }
 }

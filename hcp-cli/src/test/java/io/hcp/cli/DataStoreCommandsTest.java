@@ -3,6 +3,7 @@ package io.hcp.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.core.SnapshotKey;
+import io.hcp.testbed.CommandLine.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,5 +62,35 @@ class DataStoreCommandsTest extends Commands {
 
         assertThat(hcp("delete datastore/shared --yes").succeeded()).contains("datastore/shared deleted");
         hcp("delete datastore/shared --yes").failed(1, "shared");
+    }
+
+    @Test
+    void plan_dataStore_showsItsStepsAndApplyAsksBeforeAddingMembers() {
+        String three = STORE.replace("members: 1", "members: 3");
+
+        assertThat(hcp("plan -f -", three).succeeded()).contains("~ spec.managedEtcd.members  1 -> 3", "add members");
+        assertThat(hcp("plan -o json -f -", three).succeeded()).contains("\"interruptsTenants\" : false");
+        hcp("apply -f -", three).failed(1, "This cannot be undone for datastore \"shared\"");
+        hcp("apply --yes -f -", three).succeeded();
+        assertThat(hcp("plan -f -", three).succeeded()).contains("nothing to do");
+    }
+
+    @Test
+    void plan_existingEtcdWithoutItsSecret_isBlocked() {
+        String external = """
+        apiVersion: hcp.io/v1alpha1
+        kind: DataStore
+        metadata: {name: theirs}
+        spec:
+          etcd:
+            endpoints: ["https://etcd.example:2379"]
+            administrator: {secretName: absent}
+            signer: {secretName: absent}
+        """;
+
+        Result result = hcp("plan -f -", external);
+
+        assertThat(result.out()).contains("Cannot be applied:", "absent");
+        assertThat(result.exitCode()).isOne();
     }
 }

@@ -1,6 +1,5 @@
 package io.hcp.api.plan;
 
-import io.hcp.api.error.Redaction;
 import io.hcp.api.model.Component;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -11,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** Formats a plan for review in a terminal. Long values are truncated; nothing else is omitted. */
 final class PlanText {
@@ -33,11 +31,7 @@ final class PlanText {
     /** The number of components in a full control plane: etcd or kine, API server, controller manager and scheduler. */
     private static final int EVERY = 4;
 
-    private static final int WIDTH = 110;
-    private static final int WIDEST_PATH = 60;
-
     private final Plan plan;
-    private final List<String> lines = new ArrayList<>();
 
     private PlanText(Plan plan) {
         this.plan = plan;
@@ -45,15 +39,19 @@ final class PlanText {
 
     static String of(Plan plan) {
         PlanText text = new PlanText(plan);
-        text.wrapped(text.title(), "", "  ");
-        text.changes();
-        text.steps();
-        text.consequences();
-        text.obstacles();
+        PlanLines lines = new PlanLines();
+        lines.wrapped(text.title(), "", "  ");
+        lines.changes(plan.changes());
+        lines.steps(plan.steps());
         if (!plan.isEmpty()) {
-            text.lines.add("Digest: " + plan.digest());
+            lines.add("API: " + text.api());
         }
-        return String.join("\n", text.lines);
+        lines.irreversible(plan.irreversible());
+        lines.obstacles(plan.obstacles());
+        if (!plan.isEmpty()) {
+            lines.add("Digest: " + plan.digest());
+        }
+        return lines.toString();
     }
 
     private String title() {
@@ -68,12 +66,9 @@ final class PlanText {
         if (plan.isEmpty()) {
             return what + ": nothing to do";
         }
-        String changes = plan.changes().isEmpty() ? "" : count(plan.changes().size(), "change") + ", ";
-        return what + ": " + changes + count(plan.steps().size(), "step") + "; " + touches();
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
+        String changes =
+                plan.changes().isEmpty() ? "" : PlanLines.count(plan.changes().size(), "change") + ", ";
+        return what + ": " + changes + PlanLines.count(plan.steps().size(), "step") + "; " + touches();
     }
 
     /** Summarises the effect on the components. A component that is both stopped and started is shown as restarted. */
@@ -125,92 +120,6 @@ final class PlanText {
         }
     }
 
-    private void changes() {
-        if (plan.changes().isEmpty()) {
-            return;
-        }
-        heading("Changes:");
-        int column = plan.changes().stream()
-                .mapToInt(change -> change.path().length())
-                .filter(length -> length <= WIDEST_PATH)
-                .max()
-                .orElse(WIDEST_PATH);
-        for (FieldChange change : plan.changes()) {
-            String start = ("  %s %-" + column + "s").formatted(sign(change), Redaction.ofValue(change.path()));
-            String values = values(change, Integer.MAX_VALUE);
-            if (start.length() + 2 + values.length() <= WIDTH) {
-                lines.add(start + "  " + values);
-            } else {
-                lines.add(start.stripTrailing());
-                lines.add(" ".repeat(6) + values(change, WIDTH - 6));
-            }
-        }
-    }
-
-    private static char sign(FieldChange change) {
-        if (change.before().isEmpty()) {
-            return '+';
-        }
-        return change.after().isEmpty() ? '-' : '~';
-    }
-
-    private static String values(FieldChange change, int room) {
-        if (change.before().isEmpty() || change.after().isEmpty()) {
-            return change.before()
-                    .or(change::after)
-                    .map(value -> cut(value, room))
-                    .orElse("");
-        }
-        int half = (room - " -> ".length()) / 2;
-        return cut(change.before().get(), half) + " -> " + cut(change.after().get(), half);
-    }
-
-    private static String cut(String value, int room) {
-        String line = Redaction.ofValue(value).replace("\r", "\\r").replace("\n", "\\n");
-        return line.length() <= room ? line : line.substring(0, room - 3) + "...";
-    }
-
-    private void steps() {
-        if (plan.isEmpty()) {
-            return;
-        }
-        heading("Steps:");
-        List<String> ids = plan.steps().stream().map(PlanStep::id).toList();
-        List<String> waits =
-                plan.steps().stream().map(step -> waitsFor(step, ids)).toList();
-        int digits = String.valueOf(ids.size()).length();
-        String format = "  %" + digits + "d  %-" + widest(ids) + "s  %-" + widest(waits) + "s  ";
-        for (int i = 0; i < ids.size(); i++) {
-            String start = format.formatted(i + 1, ids.get(i), waits.get(i));
-            wrapped(plan.steps().get(i).reason(), start, " ".repeat(start.length()));
-        }
-        lines.add("");
-    }
-
-    private static String waitsFor(PlanStep step, List<String> ids) {
-        String numbers = step.after().stream()
-                .map(id -> ids.indexOf(id) + 1)
-                .sorted()
-                .map(String::valueOf)
-                .collect(Collectors.joining(", "));
-        return numbers.isEmpty() ? "" : "after " + numbers;
-    }
-
-    private static int widest(List<String> texts) {
-        return Math.max(1, texts.stream().mapToInt(String::length).max().orElse(1));
-    }
-
-    private void consequences() {
-        if (plan.isEmpty()) {
-            return;
-        }
-        lines.add("API: " + api());
-        if (!plan.irreversible().isEmpty()) {
-            lines.add("Irreversible:");
-            plan.irreversible().forEach(reason -> wrapped(reason, "  ! ", "    "));
-        }
-    }
-
     private String api() {
         if (plan.steps().stream().map(PlanStep::id).anyMatch(SWITCHING::contains)) {
             return "stays available; open connections are closed once";
@@ -242,40 +151,5 @@ final class PlanText {
         }
         long whole = exact.setScale(0, RoundingMode.CEILING).longValueExact();
         return whole / 60 + "m" + whole % 60 + "s";
-    }
-
-    private void obstacles() {
-        if (plan.obstacles().isEmpty()) {
-            return;
-        }
-        if (plan.isEmpty()) {
-            lines.add("");
-        }
-        lines.add("Cannot be applied:");
-        for (Obstacle obstacle : plan.obstacles()) {
-            wrapped(obstacle.problem(), "  x ", "    ");
-            wrapped("remedy: " + obstacle.remedy(), "    ", "      ");
-        }
-    }
-
-    private void heading(String heading) {
-        lines.add("");
-        lines.add(heading);
-    }
-
-    /** Wraps text at spaces. A word that is longer than a line is not split. */
-    private void wrapped(String text, String first, String further) {
-        StringBuilder line = new StringBuilder(first);
-        int start = line.length();
-        for (String word : text.split(" ", -1)) {
-            if (line.length() > start && line.length() + 1 + word.length() > WIDTH) {
-                lines.add(line.toString());
-                line.setLength(0);
-                line.append(further);
-                start = further.length();
-            }
-            line.append(line.length() > start ? " " : "").append(word);
-        }
-        lines.add(line.toString());
     }
 }

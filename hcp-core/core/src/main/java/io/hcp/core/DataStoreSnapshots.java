@@ -5,6 +5,7 @@ import io.hcp.api.DataStoreSnapshot;
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.snapshotstore.SnapshotName;
+import io.hcp.core.internal.spec.SpecValidator;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,7 @@ public final class DataStoreSnapshots {
 
     /** Returns the names of the snapshots of all datastores that have had this name, oldest first. */
     public List<String> list(String store) {
+        SpecValidator.checkName(store);
         return storage.oldestFirst(SnapshotName.ofDataStore(store));
     }
 

@@ -12,6 +12,7 @@ import io.hcp.api.error.Problem;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.DataStorePlan;
 import io.hcp.core.internal.engine.DataStoreBackend;
 import io.hcp.core.internal.engine.Engine;
 import io.hcp.core.internal.engine.Updates;
@@ -63,6 +64,15 @@ public final class SharedDataStores {
     @CanIgnoreReturnValue
     public SharedDataStore apply(DataStore spec) {
         return backend.apply(spec);
+    }
+
+    /**
+     * Returns what {@link #apply} would do, and changes nothing. A datastore that the user runs gets its connection test.
+     *
+     * @throws InvalidSpecException as {@link #apply} does; other failures are blockers of the plan
+     */
+    public DataStorePlan plan(DataStore spec) {
+        return backend.plan(spec);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.EtcdIdentity;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
+import io.hcp.api.plan.DataStorePlan;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.core.internal.spec.codec.Codec;
@@ -53,6 +54,7 @@ final class JsonCodecs {
                 operation -> new TreeMap<>(
                         Map.of("name", operation.name(), "type", operation.type(), "status", operation.status())));
         add(target, Plan.class, PlanDocument::write);
+        add(target, DataStorePlan.class, PlanDocument::ofDataStore);
         add(target, Operation.class, Operation::report);
         add(target, HcpException.class, JsonCodecs::failure);
         // Serialize these types with toString(), which hides their secrets.

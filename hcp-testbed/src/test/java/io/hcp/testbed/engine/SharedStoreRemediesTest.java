@@ -131,7 +131,8 @@ class SharedStoreRemediesTest {
     @Test
     void deleteDataStore_tenantsUseIt_worksOnceTheyAreSavedAndDeleted() {
         assertThat(blocked(hcp -> hcp.deleteDataStore(Scenario.STORE)))
-                .isEqualTo("take snapshots of these tenants if their data is needed, delete the tenants, then retry");
+                .isEqualTo(
+                        "take snapshots of these tenants if their data is needed, delete the tenants, then retry. On the Kubernetes backend, hcp drain moves them to another datastore instead");
         SnapshotFile snapshot = Snapshots.take(world, directory);
         Samples.create(world, ACME.withLifecycle(l -> l.deletionPolicy(DeletionPolicy.DELETE)));
         elsewhere(world, hcp -> {

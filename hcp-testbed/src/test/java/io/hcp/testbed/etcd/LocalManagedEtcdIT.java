@@ -8,6 +8,7 @@ import io.hcp.api.ControlPlane;
 import io.hcp.api.SharedDataStore;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.ManagedEtcd;
+import io.hcp.api.plan.PlanStep;
 import io.hcp.core.DataStoreFile;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotKey;
@@ -45,7 +46,17 @@ class LocalManagedEtcdIT {
             assertThatThrownBy(() -> hcp.apply(
                             STORE.withManagedEtcd(ManagedEtcd.builder().build())))
                     .hasMessageContaining("spec.managedEtcd.members is \"3\"; use 1");
+            assertThat(hcp.sharedDataStores().plan(STORE).steps())
+                    .extracting(PlanStep::id)
+                    .containsExactly("create etcd");
+            assertThat(home).doesNotExist();
             SharedDataStore store = hcp.apply(STORE);
+            assertThat(hcp.sharedDataStores().plan(STORE).isEmpty()).isTrue();
+            DataStore changed = DataStore.builder()
+                    .name("shared")
+                    .managedEtcd(etcd -> etcd.members(1).profile(profile -> profile.snapshotCount(500)))
+                    .build();
+            assertThat(hcp.sharedDataStores().plan(changed).interruptsTenants()).isTrue();
             ControlPlane acme = hcp.apply(LocalTestbed.describe("acme").withDataStore(d -> d.name("shared")))
                     .awaitReady(LocalTestbed.LIMIT);
 

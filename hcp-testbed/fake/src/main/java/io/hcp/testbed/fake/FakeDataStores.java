@@ -7,6 +7,8 @@ import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdIdentity;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.FieldChange;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
@@ -117,16 +119,24 @@ final class FakeDataStores implements DataStores {
     }
 
     @Override
+    public DataStorePlan plan(DataStore spec, List<FieldChange> changes) {
+        throw unmanageable(spec);
+    }
+
+    @Override
     public void make(DataStore spec) {
-        if (spec.managedEtcd().isPresent()) {
-            throw noManagedEtcd();
+        if (StoreServer.isManaged(spec)) {
+            throw unmanageable(spec);
         }
-        spec.cloudNativePg().ifPresent(cluster -> {
-            throw new HcpException(
-                    ErrorKind.UNSUPPORTED,
-                    "the local backend cannot create a PostgreSQL cluster",
-                    "use the kubernetes backend, or point the DataStore at an existing PostgreSQL server");
-        });
+    }
+
+    private static HcpException unmanageable(DataStore spec) {
+        return spec.managedEtcd().isPresent()
+                ? noManagedEtcd()
+                : new HcpException(
+                        ErrorKind.UNSUPPORTED,
+                        "the local backend cannot create a PostgreSQL cluster",
+                        "use the kubernetes backend, or point the DataStore at an existing PostgreSQL server");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.plan.DataStorePlan;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,13 @@ public interface DataStoreBackend {
      * @throws HcpException if a precondition fails; the kind is that of the first failed precondition
      */
     SharedDataStore apply(DataStore desired);
+
+    /**
+     * Returns what {@link #apply} would do. Changes nothing.
+     *
+     * @throws InvalidSpecException as {@link #apply} does
+     */
+    DataStorePlan plan(DataStore desired);
 
     /** Returns handles for all datastores, sorted by name. */
     List<SharedDataStore> all();

@@ -5,6 +5,8 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.FieldChange;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
@@ -55,6 +57,13 @@ public interface DataStores {
         /** Deletes the stored spec, if any. The datastore itself is not changed. */
         void remove();
     }
+
+    /**
+     * Returns what storing the spec of a managed datastore and {@link #make} would do. Changes nothing.
+     *
+     * @param changes the fields in which the spec differs from the stored one
+     */
+    DataStorePlan plan(DataStore described, List<FieldChange> changes);
 
     /**
      * Creates or repairs a managed datastore, and waits until it is ready. Does nothing for an external

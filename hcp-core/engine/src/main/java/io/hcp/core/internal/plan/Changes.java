@@ -1,5 +1,6 @@
 package io.hcp.core.internal.plan;
 
+import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.FieldChange;
 import io.hcp.core.internal.spec.form.Documents;
@@ -27,8 +28,16 @@ public final class Changes {
         if (stored.filter(desired::equals).isPresent()) {
             return List.of();
         }
-        SortedMap<String, String> before = stored.map(Changes::values).orElseGet(Collections::emptySortedMap);
-        SortedMap<String, String> after = values(desired);
+        return differing(stored.map(Changes::values).orElseGet(Collections::emptySortedMap), values(desired));
+    }
+
+    /** Like {@link #between(Optional, TenantControlPlane)}, for a datastore. */
+    public static List<FieldChange> between(Optional<DataStore> stored, DataStore desired) {
+        return differing(
+                stored.map(Documents::values).orElseGet(Collections::emptySortedMap), Documents.values(desired));
+    }
+
+    private static List<FieldChange> differing(SortedMap<String, String> before, SortedMap<String, String> after) {
         SortedMap<String, String> all = new TreeMap<>(before);
         all.putAll(after);
         NavigableSet<String> paths = new TreeSet<>(all.keySet());

@@ -11,10 +11,14 @@ import io.hcp.api.error.Problem;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.ManagedEtcd;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.FieldChange;
+import io.hcp.api.plan.Obstacle;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.engine.DataStoreBackend;
 import io.hcp.core.internal.gateway.DataStores;
+import io.hcp.core.internal.plan.Changes;
 import io.hcp.core.internal.snapshot.SnapshotSource;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -69,6 +73,27 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
                 .filter(condition -> condition.status() == Status.FALSE)
                 .forEach(condition -> LOG.warn("datastore {}: {}", desired.name(), condition.message()));
         return handle;
+    }
+
+    @Override
+    public DataStorePlan plan(DataStore desired) {
+        SpecValidator.check(desired);
+        requireAllowedChange(desired);
+        List<FieldChange> changes = Changes.between(intact(desired.name()), desired);
+        try {
+            if (StoreServer.isManaged(desired)) {
+                return stores.plan(desired, changes);
+            }
+            new StoreCheck(stores, desired).require();
+            requireSameData(desired);
+            return new DataStorePlan(desired.name(), changes, List.of(), List.of(), false);
+        } catch (HcpException e) {
+            if (e.kind() == ErrorKind.INVALID_SPEC || e.kind() == ErrorKind.CANCELLED) {
+                throw e;
+            }
+            Obstacle blocker = new Obstacle(e.kind(), e.problem(), e.remedy());
+            return new DataStorePlan(desired.name(), changes, List.of(), List.of(blocker), false);
+        }
     }
 
     private void prepareUpgrade(DataStore spec) {
@@ -263,7 +288,7 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
                 throw new HcpException(
                         ErrorKind.BLOCKED,
                         "datastore \"%s\" is used by %s".formatted(name, sharing),
-                        "take snapshots of these tenants if their data is needed, delete the tenants, then retry");
+                        "take snapshots of these tenants if their data is needed, delete the tenants, then retry. On the Kubernetes backend, hcp drain moves them to another datastore instead");
             }
             change.remove();
             return true;

@@ -10,6 +10,7 @@ import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.ManagedEtcd;
 import io.hcp.api.model.Quantity;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.datastore.EtcdTenancy;
 import io.hcp.core.internal.datastore.KeyRemoval;
 import io.hcp.core.internal.gateway.DataStores;
@@ -81,23 +82,23 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
      */
     private void admitTenants(DataStore store, EtcdClient etcd, Set<String> complete, String place) {
         long unused = etcd.keys().delete(KeyRange.below(EtcdPart.OWNERS));
-        users.tenants()
-                .get()
-                .map(TenantRecord::spec)
-                .forEach(tenant -> tenant.tenantId().ifPresent(id -> {
-                    EtcdTenancy tenancy = new EtcdTenancy(etcd, id);
-                    if (!complete.contains(id) || !tenant.dataStore().name().equals(Optional.of(store.name()))) {
-                        KeyRemoval.removeAll(etcd.keys(), tenancy.keys());
-                        if (tenant.dataStore().name().equals(Optional.of(store.name()))) {
-                            LOG.warn(
-                                    "tenant {} was not active in datastore {} when the snapshot was taken. It has no data until you restore its own snapshot",
-                                    tenant.name(),
-                                    store.name());
-                        }
-                    } else if (!etcd.keys().names(tenancy.keys(), 1).isEmpty()) {
-                        EtcdPart.note(etcd, id, new PartOwner(place, tenant.name()).toString());
-                        tenancy.ensure();
-                    }
-                }));
+        for (TenantRecord record : users.tenants().get().toList()) {
+            TenantControlPlane tenant = record.spec();
+            tenant.tenantId().ifPresent(id -> {
+                EtcdTenancy tenancy = new EtcdTenancy(etcd, id);
+                if (!tenant.dataStore().name().equals(Optional.of(store.name()))) {
+                    KeyRemoval.removeAll(etcd.keys(), tenancy.keys());
+                } else if (!complete.contains(id)) {
+                    KeyRemoval.removeAll(etcd.keys(), tenancy.keys());
+                    LOG.warn(
+                            "tenant {} was not active in datastore {} when the snapshot was taken. It has no data until you restore its own snapshot",
+                            tenant.name(),
+                            store.name());
+                } else if (!etcd.keys().names(tenancy.keys(), 1).isEmpty()) {
+                    EtcdPart.note(etcd, id, new PartOwner(place, tenant.name()).toString());
+                    tenancy.ensure();
+                }
+            });
+        }
     }
 }

@@ -189,7 +189,7 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                 .size()
                 .filter(desired -> desired.compareTo(least) < 0)
                 .ifPresent(desired -> problems.add(
-                        "StorageShrunk",
+                        "StorageShrinks",
                         PATH + "storage.size",
                         desired,
                         "use at least " + least + ": volumes cannot shrink")));

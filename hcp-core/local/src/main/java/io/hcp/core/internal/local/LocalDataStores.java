@@ -6,6 +6,8 @@ import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.FieldChange;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
@@ -167,14 +169,23 @@ record LocalDataStores(DataDirectory data, Connectors connectors, Clock clock, L
     }
 
     @Override
+    public DataStorePlan plan(DataStore spec, List<FieldChange> changes) {
+        return managed(spec).orElseThrow(LocalDataStores::noPostgresqlCluster).plan(changes);
+    }
+
+    @Override
     public void make(DataStore spec) {
         managed(spec).ifPresent(LocalManagedEtcd::make);
-        spec.cloudNativePg().ifPresent(cluster -> {
-            throw new HcpException(
-                    ErrorKind.UNSUPPORTED,
-                    "the local backend cannot create a PostgreSQL cluster",
-                    "use the kubernetes backend, or point the DataStore at an existing PostgreSQL server");
-        });
+        if (spec.cloudNativePg().isPresent()) {
+            throw noPostgresqlCluster();
+        }
+    }
+
+    private static HcpException noPostgresqlCluster() {
+        return new HcpException(
+                ErrorKind.UNSUPPORTED,
+                "the local backend cannot create a PostgreSQL cluster",
+                "use the kubernetes backend, or point the DataStore at an existing PostgreSQL server");
     }
 
     @Override

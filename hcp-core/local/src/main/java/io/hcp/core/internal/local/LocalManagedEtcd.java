@@ -8,6 +8,9 @@ import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.Component;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.FieldChange;
+import io.hcp.api.plan.PlanStep;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.BlueprintInput;
 import io.hcp.core.internal.blueprint.ComponentBlueprint;
@@ -32,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -45,14 +49,32 @@ import java.util.stream.Stream;
  */
 record LocalManagedEtcd(
         DataDirectory data, DataStore store, LocalPrograms programs, Map<String, String> marks, StoreAccess access) {
+    private static final Duration TYPICAL_START = Duration.ofSeconds(2);
     private static final Duration START_LIMIT = Duration.ofMinutes(2);
 
     /** Killing etcd is safe, and open watches would delay its shutdown by seconds. */
     private static final Duration STOP_GRACE = Duration.ofSeconds(1);
 
-    /** Validates the spec, and reserves ports for a new etcd. The caller holds the lock for ports. */
-    void prepare(LocalPortSpace ports) {
+    /** Returns what {@link #prepare} and {@link #make} would do. */
+    DataStorePlan plan(List<FieldChange> changes) {
         Optional<StoreRecord> record = StoreRecord.read(layout());
+        validate(record);
+        if (record.map(found -> found.phase().equals(StoreRecord.CREATING)).orElseGet(() -> !hasData())) {
+            return new DataStorePlan(
+                    store.name(), changes, List.of(step("create etcd", "etcd does not exist")), List.of(), false);
+        }
+        record.ifPresent(any -> requireData());
+        List<PlanStep> steps = record.isPresent() && current(blueprint(true)).isPresent()
+                ? List.of()
+                : List.of(step("start etcd", "no process runs with these settings"));
+        return new DataStorePlan(store.name(), changes, steps, List.of(), !steps.isEmpty());
+    }
+
+    private static PlanStep step(String id, String reason) {
+        return new PlanStep(id, reason, Set.of(), Optional.of(Component.ETCD), TYPICAL_START, Optional.empty());
+    }
+
+    private void validate(Optional<StoreRecord> record) {
         Problems problems = new Problems();
         ManagedEtcdSpec spec = ManagedEtcdSpec.of(store).orElseThrow();
         spec.running(record.flatMap(StoreRecord::version).orElseGet(spec::versionOfOneMember), Optional.empty())
@@ -61,6 +83,12 @@ record LocalManagedEtcd(
             spec.checkAgainst(record.flatMap(StoreRecord::version), Optional.empty(), problems);
         }
         problems.throwIfAny();
+    }
+
+    /** Validates the spec, and reserves ports for a new etcd. The caller holds the lock for ports. */
+    void prepare(LocalPortSpace ports) {
+        Optional<StoreRecord> record = StoreRecord.read(layout());
+        validate(record);
         if (record.isEmpty()) {
             List<Integer> free = ports.chooseWhileLocked(2);
             String phase = hasData() ? StoreRecord.SERVING : StoreRecord.CREATING;
@@ -135,6 +163,12 @@ record LocalManagedEtcd(
     }
 
     private void serve() {
+        requireData();
+        run(true);
+        record().servedBy(spec().version()).write(layout());
+    }
+
+    private void requireData() {
         requireServing();
         if (!hasData()) {
             throw new HcpException(
@@ -142,8 +176,6 @@ record LocalManagedEtcd(
                     "the data of datastore \"%s\" in %s is lost".formatted(store.name(), layout().etcdData()),
                     "bring that directory back, or restore a snapshot of the datastore");
         }
-        run(true);
-        record().servedBy(spec().version()).write(layout());
     }
 
     private boolean hasData() {
@@ -174,11 +206,7 @@ record LocalManagedEtcd(
         ComponentBlueprint etcd = blueprint(admitsTenants);
         Path log = layout().log(Component.ETCD);
         long logged = log.toFile().length();
-        Optional<RunningProcess> process = processes().stream()
-                .filter(entry -> entry.digest().equals(etcd.digest()))
-                .map(ProcessTable.Entry::process)
-                .findFirst()
-                .or(() -> replace(etcd));
+        Optional<RunningProcess> process = current(etcd).or(() -> replace(etcd));
         BooleanSupplier isAlive = () -> process.filter(RunningProcess::isAlive).isPresent();
         if (!Time.system().until(START_LIMIT, () -> !isAlive.getAsBoolean() || answers()) || !isAlive.getAsBoolean()) {
             throw new ComponentFailedException(
@@ -188,6 +216,13 @@ record LocalManagedEtcd(
                     LogTail.since(log, logged),
                     "fix the problem shown in the log, then apply the datastore again; the full log is " + log);
         }
+    }
+
+    private Optional<RunningProcess> current(ComponentBlueprint etcd) {
+        return processes().stream()
+                .filter(entry -> entry.digest().equals(etcd.digest()))
+                .map(ProcessTable.Entry::process)
+                .findFirst();
     }
 
     private Optional<RunningProcess> replace(ComponentBlueprint etcd) {

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.spec.form;
 
 import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Codec;
 import io.hcp.core.internal.spec.codec.ObjectCodec;
@@ -102,8 +103,17 @@ public final class Documents {
      * breaks.
      */
     public static SortedMap<String, String> values(TenantControlPlane tenant) {
+        return values(TenantSchema.TENANT, tenant);
+    }
+
+    /** Like {@link #values(TenantControlPlane)}, for the spec of a datastore. */
+    public static SortedMap<String, String> values(DataStore store) {
+        return values(DataStoreSchema.DATA_STORE, store);
+    }
+
+    private static <T> SortedMap<String, String> values(ObjectCodec<T, ?> codec, T resource) {
         SortedMap<String, String> values = new TreeMap<>();
-        TenantSchema.TENANT.visit(TenantSchema.TENANT.write(tenant), "", (path, value) -> {
+        codec.visit(codec.write(resource), "", (path, value) -> {
             if (path.startsWith(SPEC)) {
                 values.put(path, String.valueOf(value));
             }

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.form;
 
+import io.hcp.api.plan.DataStorePlan;
 import io.hcp.api.plan.FieldChange;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.Plan;
@@ -36,6 +37,19 @@ public final class PlanDocument {
                 "obstacles",
                 plan.obstacles().stream().map(PlanDocument::blocker).toList());
         tree.put("wanted", TenantSchema.TENANT.write(plan.wanted()));
+        return tree;
+    }
+
+    /** Returns the plan of a datastore as a tree of maps, lists and scalars. */
+    public static Map<String, Object> ofDataStore(DataStorePlan plan) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("dataStore", plan.dataStore());
+        tree.put("interruptsTenants", plan.interruptsTenants());
+        tree.put("changes", plan.changes().stream().map(PlanDocument::change).toList());
+        tree.put("steps", plan.steps().stream().map(PlanDocument::step).toList());
+        tree.put(
+                "obstacles",
+                plan.obstacles().stream().map(PlanDocument::blocker).toList());
         return tree;
     }
 

@@ -8,6 +8,8 @@ import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.CloudNativePg;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.FieldChange;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.core.internal.blueprint.DatabaseLogin;
 import io.hcp.core.internal.blueprint.StoreAddress;
@@ -175,6 +177,11 @@ public record ClusterDataStores(UnderCluster cluster, Time time, Optional<Lease>
                 .flatMap(any -> cluster.objects().get(Kind.DATABASE_CLUSTER, spec.name()))
                 .map(ArchiveConditions::of)
                 .orElse(List.of());
+    }
+
+    @Override
+    public DataStorePlan plan(DataStore spec, List<FieldChange> changes) {
+        return databases().plan(spec, changes);
     }
 
     @Override

@@ -5,25 +5,54 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.CloudNativePg;
 import io.hcp.api.model.DataStore;
+import io.hcp.api.plan.DataStorePlan;
+import io.hcp.api.plan.FieldChange;
+import io.hcp.api.plan.PlanStep;
 import io.hcp.core.internal.cluster.datastore.cnpg.DatabaseClusters;
 import io.hcp.core.internal.cluster.datastore.cnpg.DatabaseLifecycle;
 import io.hcp.core.internal.cluster.datastore.cnpg.MajorUpgrade;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.DatabaseObjects;
 import io.hcp.core.internal.cluster.datastore.etcd.ManagedEtcds;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.datastore.StoreAccess;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Manages the PostgreSQL and etcd clusters that the library creates for DataStores. */
 record ProvisionedDatabases(StoreObjects objects, UnderCluster cluster, Time time, StoreAccess access) {
+    DataStorePlan plan(DataStore spec, List<FieldChange> changes) {
+        Optional<DataStoreResource> stored = objects.find(spec.name());
+        stored.ifPresent(StoreObjects::requireStaying);
+        boolean hasTenants = stored.filter(found -> !found.tenants().isEmpty()).isPresent();
+        if (spec.managedEtcd().isPresent()) {
+            ClusterObject resource = stored.orElseGet(() -> DataStoreResource.fresh(cluster.namespace(), spec))
+                    .object();
+            return etcds().plan(spec, resource, hasTenants).preview(spec.name(), changes);
+        }
+        boolean isApplied = changes.isEmpty()
+                && cluster.objects().get(Kind.DATABASE_CLUSTER, spec.name()).isPresent();
+        PlanStep apply = new PlanStep(
+                "apply PostgreSQL cluster",
+                "CloudNativePG creates or changes the instances, and may restart them",
+                Set.of(),
+                Optional.empty(),
+                Duration.ofMinutes(1),
+                Optional.empty());
+        return new DataStorePlan(
+                spec.name(), changes, isApplied ? List.of() : List.of(apply), List.of(), !isApplied && hasTenants);
+    }
+
     void make(DataStore spec) {
         if (spec.managedEtcd().isPresent()) {
             withEtcd(

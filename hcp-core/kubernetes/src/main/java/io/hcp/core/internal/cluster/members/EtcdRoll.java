@@ -126,6 +126,17 @@ public record EtcdRoll(
         }
     }
 
+    /** Evicts a member, and returns the reason if a PodDisruptionBudget refuses that. */
+    static Optional<Finding> evict(TenantWorkloads workloads, Lease lease, PodView member) {
+        return workloads
+                .objects()
+                .evict(lease, member.object())
+                .map(why -> new Finding(
+                        "DisruptionBudget",
+                        "a PodDisruptionBudget blocks the eviction of etcd member " + member.name() + ": " + why,
+                        "run kubectl describe poddisruptionbudgets to find the unhealthy pods"));
+    }
+
     private static List<String> unreadyUids(List<PodView> pods) {
         return pods.stream().filter(pod -> !pod.isReady()).map(PodView::uid).toList();
     }
@@ -212,13 +223,7 @@ public record EtcdRoll(
             if (set.replicas() > 1) {
                 handOver(lease, member);
             }
-            Optional<Finding> refused = workloads
-                    .objects()
-                    .evict(lease, member.object())
-                    .map(why -> new Finding(
-                            "DisruptionBudget",
-                            "a PodDisruptionBudget blocks the eviction of etcd member " + member.name() + ": " + why,
-                            "run kubectl describe poddisruptionbudgets to find the unhealthy pods"));
+            Optional<Finding> refused = EtcdRoll.evict(workloads, lease, member);
             reporter.waitingFor(refused.or(() -> outage(set)));
             if (refused.isEmpty()) {
                 replaced.add(member.name());

@@ -51,7 +51,7 @@ public record MemberConnections(
      * and a learner rejects most requests.
      */
     public <T, E extends Exception> T withMemberOtherThan(String joining, Work<T, E> work) throws E {
-        return withMember(others(joining).findFirst().orElseThrow(noMember), (etcd, endpoint) -> work.with(etcd));
+        return withMember(others(joining).findFirst().orElseThrow(noMember), work);
     }
 
     /**
@@ -64,23 +64,28 @@ public record MemberConnections(
                 .findFirst()
                 .or(() -> others(joining).findFirst())
                 .orElseThrow(noMember);
-        return withMember(member, (etcd, endpoint) -> work.with(etcd));
+        return withMember(member, work);
     }
 
     private Stream<PodView> others(String joining) {
         return workloads.readyMembers().stream().filter(pod -> !pod.name().equals(joining));
     }
 
+    /** Returns false for a member that does not answer, so that it cannot hide the leader. */
     private boolean isLeader(PodView member) {
-        return withMember(
-                member, (etcd, endpoint) -> etcd.cluster().status(endpoint).isLeader());
+        try {
+            return query(
+                    List.of(member),
+                    (etcd, endpoints) -> etcd.cluster().status(endpoints.get(0)).isLeader());
+        } catch (HcpException e) {
+            if (!e.retryable()) {
+                throw e;
+            }
+            return false;
+        }
     }
 
-    private interface MemberWork<T, E extends Exception> {
-        T with(EtcdClient etcd, URI endpoint) throws E;
-    }
-
-    private <T, E extends Exception> T withMember(PodView member, MemberWork<T, E> work) throws E {
+    private <T, E extends Exception> T withMember(PodView member, Work<T, E> work) throws E {
         try (Pods.PodPort port = open(member);
                 EtcdClient etcd = connectors
                         .get()
@@ -88,7 +93,7 @@ public record MemberConnections(
                                 .withServerName(
                                         PodTopology.host(workloads.names().etcd(), member.name()))
                                 .withLimit(LIMIT))) {
-            return work.with(etcd, port.url());
+            return work.with(etcd);
         }
     }
 

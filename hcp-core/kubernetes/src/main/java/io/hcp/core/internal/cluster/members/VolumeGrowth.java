@@ -225,18 +225,9 @@ public record VolumeGrowth(TenantWorkloads workloads, Time time, String sizeFiel
 
         private void restart(PodView member, String claim) {
             // Each attempt reads the claim again: if it is terminating by now, its data would end with the pod.
-            require(() -> claim(claim).flatMap(any -> firstUnready().or(() -> evict(member))));
+            require(() ->
+                    claim(claim).flatMap(any -> firstUnready().or(() -> EtcdRoll.evict(workloads, lease, member))));
             require(() -> firstUnready().or(() -> claim(claim).map(this::resizing)));
-        }
-
-        private Optional<Finding> evict(PodView member) {
-            return workloads
-                    .objects()
-                    .evict(lease, member.object())
-                    .map(why -> new Finding(
-                            "DisruptionBudget",
-                            "a PodDisruptionBudget blocks the eviction of etcd member " + member.name() + ": " + why,
-                            "run kubectl describe poddisruptionbudgets to find the unhealthy pods"));
         }
 
         private Optional<Finding> firstUnready() {

@@ -161,7 +161,7 @@ public record SharedEtcdObjects(TenantNames names, ManagedEtcdSpec spec, String 
     public static ClusterObject authority(ClusterObject store, String name, Credential authority) {
         Base64.Encoder base64 = Base64.getEncoder();
         return ClusterObject.named(Kind.SECRET, store.namespace(), name)
-                .with(Map.of(ObjectMetadata.STORE_UID_LABEL, store.uid().orElseThrow()), "metadata", "labels")
+                .with(Map.of(ObjectMetadata.STORE_UID_LABEL, store.uid().orElse("")), "metadata", "labels")
                 .with("kubernetes.io/tls", "type")
                 .with(true, "immutable")
                 .with(

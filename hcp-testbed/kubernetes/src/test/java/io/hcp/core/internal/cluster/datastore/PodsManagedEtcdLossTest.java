@@ -166,6 +166,36 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
     }
 
     @Test
+    void restore_unreadyPodOnALostNode_isRefusedBeforeAVolumeIsDeleted(@TempDir Path directory) {
+        IntStream.range(0, 3).forEach(node -> world.machines().start("node-" + node));
+        apply(store(3));
+        create(ACME);
+        write(ACME, "one");
+        DataStoreFile snapshot = snapshot(directory);
+        write(ACME, "two");
+        world.machines().lose(members().get(2).node().orElseThrow());
+        world.time().advance(Duration.ofMinutes(1));
+
+        assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().restore("shared", snapshot)))
+                .hasMessageContaining("pod shared--etcd-2 does not terminate");
+
+        assertThat(stored(ACME)).containsExactly("one", "two");
+    }
+
+    @Test
+    void restore_storedSpecIsRefused_changesNothing(@TempDir Path directory) {
+        begin(1);
+        DataStoreFile snapshot = snapshot(directory);
+        world.applyAsOther(object("DataStore shared").with("3.6.16", "spec", "managedEtcd", "version"));
+        List<PodView> before = members();
+
+        assertThatThrownBy(() -> with(hcp -> hcp.sharedDataStores().restore("shared", snapshot)))
+                .hasMessageContaining("etcd is never downgraded");
+
+        assertThat(members()).isEqualTo(before);
+    }
+
+    @Test
     void restore_tenantsHaveMovedSince_keepsNoOutdatedOrPartialCopy(@TempDir Path directory) {
         begin(1);
         TenantControlPlane own = MaintainedPods.tenant("globe").withTenantId(GLOBE.tenantId());

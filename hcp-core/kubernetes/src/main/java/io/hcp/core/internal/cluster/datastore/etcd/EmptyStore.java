@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Starts an empty etcd for a DataStore, in place of any earlier one. The new etcd refuses tenants until its pods get
@@ -75,22 +74,35 @@ record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections c
                                 .isPresent());
     }
 
-    /** Throws if a pod does not terminate, as on a lost node. That pod would stop a restore after the other volumes are gone. */
-    static void requireRemovable(TenantWorkloads workloads) {
+    /**
+     * Throws if a pod does not terminate, as on a lost node. That pod would stop a restore after the other members are gone. An
+     * unready pod is deleted to find out, unless its volume would be deleted with it.
+     */
+    static void requireRemovable(TenantWorkloads workloads, Lease lease) {
         for (PodView pod : workloads.members()) {
-            if (pod.isDeleting() && !workloads.objects().awaitEnd(pod.object(), STRAGGLERS)) {
+            boolean isSuspect = !pod.isReady()
+                    && workloads
+                            .claimOf(pod.name())
+                            .filter(ClusterObject::isDeleting)
+                            .isEmpty();
+            if (isSuspect) {
+                workloads.objects().delete(lease, pod.object());
+            }
+            if ((isSuspect || pod.isDeleting()) && !workloads.objects().awaitEnd(pod.object(), STRAGGLERS)) {
                 throw new HcpException(ErrorKind.BLOCKED, "pod " + pod.name() + " does not terminate", STUCK);
             }
         }
     }
 
-    /** Deletes the members and their volumes, and waits until they are gone. */
+    /** Deletes the members, and only when all of them are gone their volumes. */
     static void removeMembers(TenantWorkloads workloads, Lease lease) {
         ClusterObjects objects = workloads.objects();
         objects.deleteAll(lease, Kind.STATEFUL_SET, workloads.names().labels());
-        List<ClusterObject> doomed = Stream.concat(
-                        workloads.members().stream().map(PodView::object), workloads.claims().stream())
-                .toList();
+        remove(objects, lease, workloads.members().stream().map(PodView::object).toList());
+        remove(objects, lease, workloads.claims());
+    }
+
+    private static void remove(ClusterObjects objects, Lease lease, List<ClusterObject> doomed) {
         doomed.forEach(object -> objects.delete(lease, object));
         for (ClusterObject object : doomed) {
             if (!objects.awaitEnd(object, WorkloadWatch.LIMIT)) {

@@ -9,13 +9,16 @@ import io.hcp.api.etcd.EtcdAddress;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.Quantity;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.members.EtcdRoll;
 import io.hcp.core.internal.cluster.members.MemberConnections;
 import io.hcp.core.internal.cluster.members.MemberJoin;
 import io.hcp.core.internal.cluster.members.MemberWait;
 import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.rollout.Diagnosis;
@@ -36,6 +39,7 @@ import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.time.Time;
 import java.net.URI;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -43,77 +47,97 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Creates, repairs and deletes the etcd of DataStores. Methods that take a lease need that of the DataStore. */
 public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) {
     private static final List<Kind> SUPPORTING =
             List.of(Kind.SECRET, Kind.SERVICE_ACCOUNT, Kind.SERVICE, Kind.DISRUPTION_BUDGET, Kind.NETWORK_POLICY);
 
+    private static final Logger LOG = LoggerFactory.getLogger(ManagedEtcds.class);
+
     /**
-     * The collaborators of one run.
+     * Returns what {@link #make} would do with this spec. Changes nothing.
      *
-     * @param refusal why the run uses the last applied spec instead of the stored one
+     * @param store the DataStore, which need not be stored yet
      */
-    private record Run(
-            EtcdState.Phase phase, EmptyStore empty, StoreEtcdSteps steps, Optional<InvalidSpecException> refusal) {}
+    public StoreEtcdPlan plan(DataStore spec, ClusterObject store, boolean hasTenants) {
+        TenantWorkloads workloads = workloads(spec.name());
+        List<String> missing = new ArrayList<>();
+        StoreAuthorities authorities = authorities(store, hasTenants, time.clock(), secret -> {
+            missing.add(secret.id());
+            return secret;
+        });
+        EtcdState state = new EtcdState(authorities.members());
+        ManagedEtcdSpec resolved = resolve(spec, state, workloads);
+        SupportingObjects supporting = supporting(resolved, authorities, time.clock());
+        supporting.outdated().forEach(object -> missing.add(object.id()));
+        ClusterObject statefulSet = Models.tree(
+                supporting.rendered().open(resolved.etcd().members()).statefulSet());
+        ObservedStoreEtcd observed = ObservedStoreEtcd.read(growth(workloads), store, state, statefulSet);
+        return new StoreEtcdPlanner(workloads.names(), resolved, hasTenants, observed).plan(missing);
+    }
 
     /** Brings etcd to the spec, and waits for each change. If the spec is refused, it repairs etcd before it throws. */
     public void make(Lease lease, DataStore spec, boolean hasTenants) {
-        Run run = prepare(lease, spec, hasTenants);
-        if (run.steps().observe().startsEmpty(run.phase(), hasTenants)) {
-            run.empty().start(etcd -> {}, UnaryOperator.identity());
+        try {
+            requireApplicable(spec);
+        } catch (InvalidSpecException refusal) {
+            ManagedEtcdSpec applied =
+                    state(spec.name()).flatMap(EtcdState::applied).orElseThrow(() -> refusal);
+            prepare(lease, spec, hasTenants, state -> applied).converge();
+            throw refusal;
         }
-        run.steps().converge();
-        if (run.refusal().isPresent()) {
-            throw run.refusal().get();
-        }
+        prepare(lease, spec, hasTenants, state -> resolve(spec, state, workloads(spec.name())))
+                .converge();
     }
 
     /** Replaces etcd with a new one, and lets {@code fill} write to it before tenants can connect. */
     public void replaceData(Lease lease, DataStore spec, String id, Consumer<EtcdClient> fill) {
-        Run run = prepare(lease, spec, true);
-        EmptyStore.requireRemovable(workloads(spec.name()));
-        run.steps().context().record(state -> state.with(EtcdState.Phase.RESTORING));
-        run.empty().start(fill, state -> state.restoredBy(id));
-        run.steps().finishRestore();
+        prepare(lease, spec, true, state -> resolve(spec, state, workloads(spec.name())))
+                .restore(id, fill);
     }
 
-    /** Applies all objects except the StatefulSet, so that certificates are renewed even if nothing else can be done. */
-    private Run prepare(Lease lease, DataStore spec, boolean hasTenants) {
-        TenantWorkloads workloads = workloads(spec.name());
+    /** Creates the CAs that are missing, and the collaborators of a run with the spec that {@code choice} returns. */
+    private StoreEtcdRun prepare(
+            Lease lease, DataStore spec, boolean hasTenants, Function<EtcdState, ManagedEtcdSpec> choice) {
         StoreStatus status = new StoreStatus(cluster.objects(), time, lease, spec.name());
         Clock clock = new IssuingClock(cluster, time).require();
-        StoreAuthorities authorities = StoreAuthorities.ensure(
-                cluster.objects(),
-                lease,
-                status.read(),
-                !workloads.claims().isEmpty(),
-                hasTenants ? EtcdState.Phase.LOST : EtcdState.Phase.CREATING,
-                clock);
-        EtcdState state = new EtcdState(authorities.members());
-        ManagedEtcdSpec resolved;
-        Optional<InvalidSpecException> refusal = Optional.empty();
-        try {
-            resolved = resolve(spec, state, workloads);
-        } catch (InvalidSpecException e) {
-            resolved = state.applied().orElseThrow(() -> e);
-            refusal = Optional.of(e);
-        }
-        var context = new StoreMembers(
-                workloads,
-                status,
-                new SharedEtcdObjects(workloads.names(), resolved, authorities.bundle(), state.revision()),
-                new StoreMembers.Applied());
-        context.applySupporting(new MemberCertificates(authorities.ofMembers(), resolved.leafValidity(), clock));
-        StoreEtcdSteps steps = steps(context, connections(spec, endpoints -> access.asAdministrator(spec, endpoints)));
-        return new Run(
-                state.phase(),
-                new EmptyStore(context, steps.roll().watch(), steps.connections(), clock),
-                steps,
-                refusal);
+        StoreAuthorities authorities = authorities(status.read(), hasTenants, clock, secret -> {
+            if (hasTenants) {
+                LOG.warn("{} was missing and is replaced; each tenant of the datastore needs a reconcile", secret.id());
+            }
+            return cluster.objects().create(lease, secret);
+        });
+        SupportingObjects supporting =
+                supporting(choice.apply(new EtcdState(authorities.members())), authorities, clock);
+        var context = new StoreMembers(workloads(spec.name()), status, supporting, new StoreMembers.Applied());
+        return new StoreEtcdRun(
+                steps(context, connections(spec, endpoints -> access.asAdministrator(spec, endpoints)), clock),
+                hasTenants);
     }
 
-    private StoreEtcdSteps steps(StoreMembers context, MemberConnections connections) {
+    private StoreAuthorities authorities(
+            ClusterObject store, boolean hasTenants, Clock clock, UnaryOperator<ClusterObject> create) {
+        boolean hasVolumes = !workloads(store.name()).claims().isEmpty();
+        EtcdState.Phase first = hasTenants ? EtcdState.Phase.LOST : EtcdState.Phase.CREATING;
+        return StoreAuthorities.ensure(cluster.objects(), store, hasVolumes, first, clock, create);
+    }
+
+    private SupportingObjects supporting(ManagedEtcdSpec spec, StoreAuthorities authorities, Clock clock) {
+        int revision = new EtcdState(authorities.members()).revision();
+        return new SupportingObjects(
+                cluster.objects(),
+                new SharedEtcdObjects(workloads(spec.store()).names(), spec, authorities.bundle(), revision),
+                new MemberCertificates(authorities.ofMembers(), spec.leafValidity(), clock));
+    }
+
+    private VolumeGrowth growth(TenantWorkloads workloads) {
+        return new VolumeGrowth(workloads, time, "spec.managedEtcd.storage.size");
+    }
+
+    private StoreEtcdSteps steps(StoreMembers context, MemberConnections connections, Clock clock) {
         TenantWorkloads workloads = context.workloads();
         var diagnostics = new PodDiagnostics(workloads, cluster.objects());
         var watch = new WorkloadWatch(cluster, time, context.applied(), context.status(), diagnostics);
@@ -121,10 +145,11 @@ public record ManagedEtcds(UnderCluster cluster, Time time, StoreAccess access) 
         var waits = new MemberWait(cluster, time, workloads, context.status(), diagnostics);
         return new StoreEtcdSteps(
                 context,
-                connections,
                 roll,
                 new MemberJoin(workloads.names(), workloads, connections, roll, waits),
-                new QuorumRecovery(workloads, roll, waits));
+                new QuorumRecovery(workloads, roll, waits),
+                new EmptyStore(context, watch, connections, clock),
+                growth(workloads));
     }
 
     /**

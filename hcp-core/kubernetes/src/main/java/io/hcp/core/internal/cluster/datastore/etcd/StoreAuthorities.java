@@ -15,27 +15,25 @@ import io.hcp.pki.Credential;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The two CAs of a DataStore's etcd. One signs for the members and the administrator, and the other for tenants. */
 record StoreAuthorities(ClusterObject members, ClusterObject signer) {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreAuthorities.class);
-
     /**
-     * Reads the CAs, and creates those that are missing.
+     * Reads the CAs, and generates those that are missing.
      *
      * @param hasVolumes whether etcd exists, whose members would not trust a new CA
      * @param first the phase to record with a new CA
+     * @param create receives each new Secret, and returns it as stored
      */
     static StoreAuthorities ensure(
             ClusterObjects objects,
-            Lease lease,
             ClusterObject store,
             boolean hasVolumes,
             EtcdState.Phase first,
-            Clock clock) {
+            Clock clock,
+            UnaryOperator<ClusterObject> create) {
         Function<String, ClusterObject> fresh =
                 name -> SharedEtcdObjects.authority(store, name, MemberCertificates.newAuthority(name, clock));
         String name = StoreServer.membersAuthority(store.name());
@@ -47,18 +45,10 @@ record StoreAuthorities(ClusterObject members, ClusterObject signer) {
                         "restore it from a backup; or, to give up the data, delete the StatefulSet and the"
                                 + " PersistentVolumeClaims of the datastore, and restore a snapshot");
             }
-            return objects.create(
-                    lease, new EtcdState(fresh.apply(name)).with(first).secret());
+            return create.apply(new EtcdState(fresh.apply(name)).with(first).secret());
         });
         String signer = StoreServer.tenantsAuthority(store.name());
-        return new StoreAuthorities(members, find(objects, signer).orElseGet(() -> {
-            if (hasVolumes) {
-                LOG.warn(
-                        "Secret {} was missing and is replaced; each tenant of the datastore needs a reconcile",
-                        signer);
-            }
-            return objects.create(lease, fresh.apply(signer));
-        }));
+        return new StoreAuthorities(members, find(objects, signer).orElseGet(() -> create.apply(fresh.apply(signer))));
     }
 
     private static Optional<ClusterObject> find(ClusterObjects objects, String name) {

@@ -1,119 +1,157 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
 
 import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
+import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.cluster.members.ObservedMembers;
+import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.TenantNames;
-import io.hcp.core.internal.datastore.StoreServer;
+import io.hcp.core.internal.spec.ManagedEtcdSpec;
+import io.hcp.core.internal.spec.value.EtcdVersions;
+import io.hcp.core.internal.step.StepList;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
-/**
- * Chooses the next change of a DataStore's etcd. Sends no request.
- *
- * @param members the members' StatefulSet, if it exists
- * @param desired the number of members in the spec
- */
-record StoreEtcdPlanner(TenantNames names, Optional<ObservedMembers> members, VolumeClaims volumes, int desired) {
-    enum Change {
-        RECOVER,
-        START,
-        REPLACE,
-        ADD,
-        /** Brings the members to the spec, one at a time. It may find nothing to do. */
-        UPDATE
-    }
-
-    /** Returns the change. Throws if the data is lost, or if only the user can decide which copy to keep. */
-    Change next() {
-        if (ObservedMembers.isRecovery(volumes, members, desired)) {
-            return Change.RECOVER;
-        }
-        if (members.filter(found -> found.set().hasQuorum() && found.set().replicas() > 0)
-                .isEmpty()) {
-            requireData();
-        }
-        if (members.isEmpty() || members.get().isScaledDown(volumes, desired)) {
-            return Change.START;
-        }
-        if (!members.get().lost(volumes).isEmpty()) {
-            return Change.REPLACE;
-        }
-        return members.get().areFewerThan(desired) ? Change.ADD : Change.UPDATE;
-    }
+/** Plans the changes of a DataStore's etcd, for a preview as well as for their execution. Sends no request. */
+record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTenants, ObservedStoreEtcd observed) {
+    private static final String START = "start etcd";
+    private static final String ADD = "add members";
+    private static final Duration PER_MEMBER = Duration.ofSeconds(20);
 
     /**
-     * Returns whether to start an empty etcd, which deletes the volumes. Throws if the user has to act first. A backup may
-     * bring back an older phase, so the phase alone never costs the data of tenants.
+     * Returns the plan.
+     *
+     * @param outdatedObjects the ids of the supporting objects that are missing or differ from the spec
      */
-    boolean startsEmpty(EtcdState.Phase phase, boolean hasTenants) {
-        boolean hasNoData = volumes.isEmpty()
-                || volumes.areAllReplaced()
-                || (volumes.recorded().isEmpty()
-                        && members.filter(ObservedMembers::isSeeded).isPresent());
-        return switch (phase) {
-            case SERVING -> false;
+    StoreEtcdPlan plan(List<String> outdatedObjects) {
+        StepList<StoreStep> steps = new StepList<>(Map.of());
+        if (!outdatedObjects.isEmpty()) {
+            steps.add(
+                    StoreStep.of("apply objects", Duration.ofSeconds(1), StoreEtcdSteps::applyObjects),
+                    "missing or outdated: " + String.join(", ", outdatedObjects));
+        }
+        StoreEtcdBlockers blockers = new StoreEtcdBlockers(names, observed);
+        Optional<Obstacle> blocker =
+                blockers.ofPhase(hasTenants).or(() -> startsEmpty() ? create(steps) : change(steps, blockers));
+        return new StoreEtcdPlan(steps, blocker);
+    }
+
+    private boolean startsEmpty() {
+        return switch (observed.state().phase()) {
+            case SERVING, RESTORING -> false;
             case CREATING -> !hasTenants;
-            case LOST -> {
-                if (hasTenants) {
-                    throw allLost();
-                }
-                yield true;
-            }
-            case RESTORING ->
-                throw new HcpException(
-                        ErrorKind.BLOCKED,
-                        "the restore of datastore \"%s\" has not finished".formatted(store()),
-                        "restore a snapshot of the datastore again; or, only if the restore did finish and a backup has brought back this state: "
-                                + annotate(EtcdState.Phase.SERVING));
-            case DISCARDED -> {
-                if (!hasNoData) {
-                    throw new HcpException(
-                            ErrorKind.BLOCKED,
-                            "datastore \"%s\" is marked as discarded, but its volumes may have data".formatted(store()),
-                            "to give up that data, delete its StatefulSet and PersistentVolumeClaims; to keep it: "
-                                    + annotate(EtcdState.Phase.SERVING));
-                }
-                yield true;
-            }
+            case LOST, DISCARDED -> true;
         };
     }
 
-    private String store() {
-        return names.dataStore().orElseThrow();
+    private Optional<Obstacle> create(StepList<StoreStep> steps) {
+        steps.add(
+                step("create etcd", StoreEtcdSteps::create).interrupting(hasTenants),
+                "etcd %s starts empty, with %d members".formatted(spec.version(), desired()));
+        admitTenants(steps, hasTenants);
+        return Optional.empty();
     }
 
-    private String annotate(EtcdState.Phase phase) {
-        return "kubectl annotate --overwrite secret %s %s=%s"
-                .formatted(StoreServer.membersAuthority(store()), EtcdState.PHASE, phase);
+    private void admitTenants(StepList<StoreStep> steps, boolean interrupts) {
+        steps.add(
+                step("admit tenants", StoreEtcdSteps::openToTenants).interrupting(interrupts),
+                "a new etcd refuses tenants until its members have restarted");
     }
 
-    private HcpException allLost() {
-        String adopt = volumes.isEmpty()
-                ? ""
-                : "if a backup has restored the volumes with their data, run kubectl patch " + names.resource()
-                        + " --subresource=status --type=merge -p '{\"status\":{\"volumes\":null}}'. Otherwise ";
-        return new HcpException(
-                ErrorKind.BLOCKED,
-                "all volumes of datastore \"%s\" are lost or were replaced".formatted(store()),
-                adopt + "restore a snapshot of the datastore; or start an empty etcd, and restore each tenant: "
-                        + annotate(EtcdState.Phase.DISCARDED));
-    }
-
-    private void requireData() {
-        if (volumes.isEmpty() || volumes.areAllReplaced()) {
-            throw allLost();
+    /** Adds the steps for an etcd that has served, up to the first blocker, which it returns. */
+    private Optional<Obstacle> change(StepList<StoreStep> steps, StoreEtcdBlockers blockers) {
+        if (observed.isClosed()) {
+            admitTenants(steps, hasTenants);
         }
-        if (volumes.lackQuorum()) {
-            throw new HcpException(
-                    ErrorKind.BLOCKED,
-                    "too few members of datastore \"%s\" have their volumes for a quorum".formatted(store()),
-                    "restore a snapshot of the datastore; or continue with the data of one member, which may lack the last writes: kubectl annotate %s %s=%s"
-                            .formatted(
-                                    names.resource(),
-                                    TenantResource.RECOVER_FROM,
-                                    volumes.preexisting().get(0)));
+        if (ObservedMembers.isRecovery(observed.volumes(), observed.members(), desired())) {
+            String claim = observed.volumes().survivor().orElseThrow();
+            steps.add(
+                    step("recover etcd", run -> run.recover(claim))
+                            .interrupting(true)
+                            .losing(Optional.of("writes that " + claim + " lacks are lost")),
+                    "annotation " + TenantResource.RECOVER_FROM + " names " + claim);
+        } else if (blockers.ofVolumes().isPresent()) {
+            return blockers.ofVolumes();
+        } else {
+            completeMembers(steps);
         }
+        VolumeGrowth.Work growth = observed.growth();
+        if (growth.outdatedSet() && growth.refusal().isPresent()) {
+            return growth.refusal()
+                    .map(refusal -> new Obstacle(ErrorKind.BLOCKED, refusal.problem(), refusal.remedy()));
+        }
+        if (!growth.isEmpty()) {
+            steps.add(
+                    step("grow volumes", run -> run.growVolumes(growth))
+                            .interrupting(desired() == 1)
+                            .losing(Optional.of("volumes cannot shrink")),
+                    "the spec has " + growth.size());
+        }
+        update(steps);
+        return Optional.empty();
+    }
+
+    private void completeMembers(StepList<StoreStep> steps) {
+        VolumeClaims volumes = observed.volumes();
+        Optional<String> added =
+                Optional.of("etcd members cannot be removed").filter(any -> volumes.members() < desired());
+        Optional<ObservedMembers> running = observed.members().filter(found -> !found.isScaledDown(volumes, desired()));
+        if (running.isEmpty()) {
+            steps.add(
+                    step(START, run -> run.start(Math.min(volumes.members(), desired())))
+                            .interrupting(!observed.hasQuorum())
+                            .losing(added),
+                    "the StatefulSet is missing or scaled down");
+            return;
+        }
+        List<String> lost = running.get().lost(volumes);
+        if (!lost.isEmpty()) {
+            steps.add(
+                    step("replace members", StoreEtcdSteps::replace),
+                    "these volumes are new: " + String.join(", ", lost));
+        }
+        if (running.get().areFewerThan(desired())) {
+            observed.state()
+                    .version()
+                    .filter(version -> running.get().set().replicas() == 1 && !EtcdVersions.keepsMembersEqual(version))
+                    .ifPresent(version -> steps.add(
+                            step("upgrade the only member", StoreEtcdSteps::upgradeOnlyMember)
+                                    .interrupting(true),
+                            "etcd " + version + " must not run beside other members"));
+            steps.add(
+                    step(ADD, StoreEtcdSteps::add).losing(added),
+                    running.get().shortage(desired())
+                            + "; afterwards each tenant restarts its API servers, one replica at a time");
+        }
+    }
+
+    private void update(StepList<StoreStep> steps) {
+        Optional<String> upgrade = observed.state()
+                .version()
+                .filter(version -> EtcdVersions.minor(version) < EtcdVersions.minor(spec.version()))
+                .map(version -> "etcd cannot be downgraded to " + version);
+        if (observed.isOutdated() || steps.has(START) || steps.has(ADD)) {
+            steps.add(
+                    step("roll etcd", StoreEtcdSteps::update)
+                            .interrupting(desired() == 1)
+                            .losing(upgrade),
+                    "the members restart one at a time, with the settings of the spec");
+        } else if (!observed.drift().isEmpty()) {
+            steps.add(
+                    StoreStep.of("apply StatefulSet", Duration.ofSeconds(1), StoreEtcdSteps::update),
+                    "it differs in " + String.join(", ", observed.drift()));
+        }
+    }
+
+    private StoreStep step(String id, Function<StoreEtcdSteps, String> action) {
+        return StoreStep.of(id, PER_MEMBER.multipliedBy(desired()), action);
+    }
+
+    private int desired() {
+        return spec.etcd().members();
     }
 }

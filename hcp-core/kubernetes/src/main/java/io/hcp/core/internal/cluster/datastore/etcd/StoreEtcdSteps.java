@@ -1,7 +1,6 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
 
-import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.model.Quantity;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -9,68 +8,48 @@ import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.members.EtcdRoll;
-import io.hcp.core.internal.cluster.members.MemberConnections;
 import io.hcp.core.internal.cluster.members.MemberJoin;
 import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.members.QuorumRecovery;
 import io.hcp.core.internal.cluster.members.VolumeGrowth;
-import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
-import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.datastore.EtcdSpace;
 import io.hcp.core.internal.spec.value.EtcdQuota;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Executes the changes of a DataStore's etcd that has served. */
+/** Executes the steps of a DataStore's etcd. Each method returns a description of its result. */
 record StoreEtcdSteps(
-        StoreMembers context, MemberConnections connections, EtcdRoll roll, MemberJoin join, QuorumRecovery recovery) {
+        StoreMembers context,
+        EtcdRoll roll,
+        MemberJoin join,
+        QuorumRecovery recovery,
+        EmptyStore empty,
+        VolumeGrowth growth) {
     /** The fraction of the quota from which a database file is defragmented, if most of it is unused. */
     private static final double WORTH_DEFRAGMENTING = 0.5;
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreEtcdSteps.class);
 
-    /** Makes the change that is due, and then brings all members to the spec. */
-    void converge() {
-        openToTenants();
-        StoreEtcdPlanner planner = observe();
-        StoreEtcdPlanner.Change change = planner.next();
-        String done = switch (change) {
-            case RECOVER -> recover(planner.volumes().survivor().orElseThrow());
-            case START -> start(planner.volumes().members());
-            case REPLACE -> join.replace(context);
-            case ADD -> add();
-            case UPDATE -> "";
-        };
-        report(done);
-        growVolumes();
-        update();
+    @CanIgnoreReturnValue
+    String applyObjects() {
+        context.supporting().outdated().forEach(context::apply);
+        return "applied the supporting objects";
     }
 
-    /**
-     * Lets the tenants return, and leaves all other problems to the next check. A restore that was reported as failed would be
-     * repeated, which discards the writes since then.
-     */
-    void finishRestore() {
-        openToTenants();
-        if (context.workloads().readyMembers().size() == context.members()) {
-            try {
-                converge();
-            } catch (HcpException e) {
-                LOG.warn(
-                        "datastore {} is restored, but needs a repair: {}",
-                        context.status().store(),
-                        e.getMessage());
-            }
-        }
+    String create() {
+        empty.start(etcd -> {}, UnaryOperator.identity());
+        return "created etcd";
     }
 
     /** Replaces the pods that have started a new etcd. No tenant can use them, so they all restart at once. */
-    private void openToTenants() {
+    @CanIgnoreReturnValue
+    String openToTenants() {
         List<PodView> closed = context.workloads().members().stream()
                 .filter(ObservedMembers::isSeeded)
                 .toList();
@@ -86,26 +65,10 @@ record StoreEtcdSteps(
             closed.forEach(pod -> context.workloads().objects().awaitEnd(pod.object(), WorkloadWatch.LIMIT));
             EmptyStore.awaitMembers(roll.watch(), statefulSet);
         }
+        return "etcd admits tenants";
     }
 
-    private void report(String done) {
-        if (!done.isEmpty()) {
-            LOG.info("datastore {}: {}", context.status().store(), done);
-        }
-    }
-
-    StoreEtcdPlanner observe() {
-        TenantWorkloads workloads = context.workloads();
-        ClusterObject store = context.status().read();
-        return new StoreEtcdPlanner(
-                workloads.names(),
-                workloads.etcd().map(ObservedMembers::new),
-                VolumeClaims.of(workloads.claims(), context.recordedVolumes())
-                        .choosing(store.annotation(TenantResource.RECOVER_FROM)),
-                context.members());
-    }
-
-    private String recover(String claim) {
+    String recover(String claim) {
         if (context.recordedVolumes().isEmpty()) {
             context.replaceVolumes(context.workloads().claims());
         }
@@ -119,8 +82,8 @@ record StoreEtcdSteps(
     }
 
     /** Starts the members that have volumes, and adds the others. */
-    private String start(int withVolumes) {
-        context.apply(context.etcd(Math.min(withVolumes, context.members())).statefulSet());
+    String start(int members) {
+        context.apply(context.etcd(members).statefulSet());
         roll.watch()
                 .awaitEtcd(
                         context.statefulSet(),
@@ -129,31 +92,36 @@ record StoreEtcdSteps(
         return "started etcd; " + add();
     }
 
-    private String add() {
+    String replace() {
+        return join.replace(context);
+    }
+
+    String upgradeOnlyMember() {
+        return update(Models.tree(context.etcd(1).statefulSet()));
+    }
+
+    String add() {
         String done = join.add(context, context::recordVolumes);
         context.recordVolumes();
         return done;
     }
 
-    private void growVolumes() {
-        TenantWorkloads workloads = context.workloads();
-        ClusterObject statefulSet = context.statefulSet();
-        VolumeGrowth growth = new VolumeGrowth(workloads, roll.time(), "spec.managedEtcd.storage.size");
-        VolumeGrowth.Work work = growth.observe(
-                new StatefulSetView(statefulSet).volumeSize().orElseThrow(), workloads.etcd(), workloads.claims());
-        work.refusal().filter(any -> work.outdatedSet()).ifPresent(refusal -> {
-            throw new HcpException(ErrorKind.BLOCKED, refusal.problem(), refusal.remedy());
-        });
-        if (!work.isEmpty()) {
-            var callbacks = new VolumeGrowth.Callbacks(context.status()::waitingFor, () -> {}, context::apply);
-            report("the volumes have grown to " + growth.run(context.lease(), work, statefulSet, callbacks));
-        }
+    String growVolumes(VolumeGrowth.Work work) {
+        var callbacks = new VolumeGrowth.Callbacks(context.status()::waitingFor, () -> {}, context::apply);
+        return "the volumes have grown to " + growth.run(context.lease(), work, context.statefulSet(), callbacks);
     }
 
-    private void update() {
-        ClusterObject statefulSet = context.statefulSet();
+    String update() {
+        return update(context.statefulSet());
+    }
+
+    private String update(ClusterObject statefulSet) {
         context.apply(statefulSet);
-        roll.run(context.lease(), statefulSet).ifPresent(this::report);
+        return roll.run(context.lease(), statefulSet).orElse("applied the StatefulSet");
+    }
+
+    /** Records that etcd runs with the spec, and tidies up. Follows every plan that has no blocker. */
+    void finish() {
         context.recordVolumes();
         context.record(state -> state.serving(context.rendered().spec()));
         ClusterObject seed = Models.tree(context.rendered().closed().seed());
@@ -167,12 +135,17 @@ record StoreEtcdSteps(
     /** A full etcd is left to {@code SharedStores.relieve}, which compacts it first. */
     private void defragmentIfSparse() {
         Quantity quota = EtcdQuota.of(context.rendered().spec().etcd().profile());
-        long freed = connections.holding(context.lease()).withAllMembers((etcd, endpoints) -> {
+        long freed = roll.connections().holding(context.lease()).withAllMembers((etcd, endpoints) -> {
             EtcdSpace space = EtcdSpace.of(etcd, endpoints, quota);
             boolean isSparse = space.sizeBytes() > WORTH_DEFRAGMENTING * quota.bytes()
                     && 2 * space.usedBytes() < space.sizeBytes();
             return isSparse && !space.full() ? EtcdSpace.reclaim(etcd, endpoints) : 0;
         });
-        report(freed > 0 ? "defragmentation freed " + freed + " bytes" : "");
+        if (freed > 0) {
+            LOG.info(
+                    "datastore {}: defragmentation freed {} bytes",
+                    context.status().store(),
+                    freed);
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.datastore.etcd;
 
-import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.form.Models;
@@ -10,14 +9,11 @@ import io.hcp.core.internal.cluster.members.MemberContext;
 import io.hcp.core.internal.cluster.plan.Drift;
 import io.hcp.core.internal.cluster.render.EtcdObjects;
 import io.hcp.core.internal.cluster.render.SharedEtcdObjects;
-import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.state.AppliedObjects;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
-import io.hcp.core.internal.datastore.MemberCertificates;
 import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.gateway.Lease;
-import io.hcp.pki.Credential;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +22,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** Writes the objects of a DataStore's etcd, while the DataStore's Lease is held. */
-record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObjects rendered, Applied applied)
+record StoreMembers(TenantWorkloads workloads, StoreStatus status, SupportingObjects supporting, Applied applied)
         implements MemberContext {
     /** The objects that one run has applied. Not thread-safe. */
     static final class Applied implements AppliedObjects {
@@ -55,12 +51,12 @@ record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObj
 
     @Override
     public int members() {
-        return rendered.spec().etcd().members();
+        return rendered().spec().etcd().members();
     }
 
     @Override
     public EtcdObjects etcd(int members) {
-        return rendered.open(members);
+        return rendered().open(members);
     }
 
     @Override
@@ -84,21 +80,8 @@ record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObj
         applied.byId.put(stored.id(), stored);
     }
 
-    /** Applies all objects except the StatefulSet, and renews the members' certificates that are due. */
-    void applySupporting(MemberCertificates certificates) {
-        rendered.supporting().forEach(this::apply);
-        TenantNames names = workloads.names();
-        String authority = certificates.authority().credential().certificatePem();
-        for (int member = 0; member < members(); member++) {
-            String name = names.member(member);
-            Credential certificate = workloads
-                    .objects()
-                    .get(Kind.SECRET, name)
-                    .flatMap(secret ->
-                            certificates.current(SharedEtcdObjects.certificate(secret), SharedEtcdObjects.key(secret)))
-                    .orElseGet(() -> certificates.issue(PodTopology.host(names.etcd(), name)));
-            apply(rendered.memberFiles(member, authority, certificate));
-        }
+    SharedEtcdObjects rendered() {
+        return supporting.rendered();
     }
 
     @Override
@@ -128,11 +111,17 @@ record StoreMembers(TenantWorkloads workloads, StoreStatus status, SharedEtcdObj
         }
     }
 
+    EtcdState state() {
+        return new EtcdState(workloads
+                .objects()
+                .get(Kind.SECRET, StoreServer.membersAuthority(status.store()))
+                .orElseThrow());
+    }
+
     void record(UnaryOperator<EtcdState> change) {
         ClusterObjects objects = workloads.objects();
         ConflictRetry.run(() -> {
-            EtcdState found = new EtcdState(objects.get(Kind.SECRET, StoreServer.membersAuthority(status.store()))
-                    .orElseThrow());
+            EtcdState found = state();
             EtcdState changed = change.apply(found);
             return changed.equals(found) ? found.secret() : objects.replace(lease(), changed.secret());
         });
