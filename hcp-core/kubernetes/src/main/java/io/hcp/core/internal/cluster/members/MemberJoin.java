@@ -39,8 +39,11 @@ public record MemberJoin(
     public String replace(MemberContext context) {
         List<String> claims =
                 VolumeClaims.of(workloads.claims(), context.recordedVolumes()).renewed();
-        EtcdObjects rendered = context.etcd(context.members());
-        ClusterObject statefulSet = context.statefulSet();
+        // A member that the spec adds must not start before it has joined.
+        int existing = members();
+        boolean grows = existing > 0 && existing < context.members();
+        EtcdObjects rendered = context.etcd(grows ? existing : context.members());
+        ClusterObject statefulSet = grows ? Models.tree(rendered.statefulSet()) : context.statefulSet();
         List<String> replaced = new ArrayList<>();
         for (String claim : claims) {
             String member = names.memberOf(claim);
