@@ -27,10 +27,12 @@ final class ApplyCommand implements Runnable {
     @Override
     public void run() {
         ManifestFile objects = ManifestFile.read(session.terminal(), file);
+        objects.dataStores().stream()
+                .map(store -> stores(objects, store).plan(store))
+                .toList()
+                .forEach(this::review);
         for (DataStore store : objects.dataStores()) {
-            SharedDataStores stores = session.hcpIn(objects.namespaceOf(store)).sharedDataStores();
-            review(stores.plan(store));
-            stores.apply(store);
+            stores(objects, store).apply(store);
             session.reportDataStore(store.name(), "applied");
         }
         // Plan all tenants first, so that an invalid one stops the command before any tenant is changed.
@@ -57,5 +59,9 @@ final class ApplyCommand implements Runnable {
         if (!plan.irreversible().isEmpty()) {
             session.confirm("This cannot be undone for datastore \"" + plan.dataStore() + "\".");
         }
+    }
+
+    private SharedDataStores stores(ManifestFile objects, DataStore store) {
+        return session.hcpIn(objects.namespaceOf(store)).sharedDataStores();
     }
 }

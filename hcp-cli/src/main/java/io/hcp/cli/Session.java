@@ -3,6 +3,7 @@ package io.hcp.cli;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.ControlPlane;
+import io.hcp.api.SharedDataStore;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
@@ -127,6 +128,18 @@ final class Session implements AutoCloseable {
     @CanIgnoreReturnValue
     ControlPlane tenant(String name) {
         return hcp().get(name).orElseThrow(() -> missing(name));
+    }
+
+    SharedDataStore dataStore(String name) {
+        return hcp().sharedDataStores()
+                .get(name)
+                .orElseThrow(() -> new HcpException(
+                        ErrorKind.NOT_FOUND,
+                        "datastore \"" + name + "\" does not exist",
+                        "use one of "
+                                + hcp().sharedDataStores().list().stream()
+                                        .map(store -> store.spec().name())
+                                        .toList()));
     }
 
     /** Throws with a remedy for the terminal. A tenant whose spec is damaged exists too. */

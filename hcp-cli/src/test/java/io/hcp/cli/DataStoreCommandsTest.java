@@ -93,4 +93,31 @@ class DataStoreCommandsTest extends Commands {
         assertThat(result.out()).contains("Cannot be applied:", "absent");
         assertThat(result.exitCode()).isOne();
     }
+
+    @Test
+    void describeAndPlan_dataStoreByName_showItsState() {
+        assertThat(hcp("describe datastore/shared").succeeded())
+                .contains("Tenants:  acme", "Serving", "AllMembersReady");
+        assertThat(hcp("plan datastore/shared").succeeded()).contains("nothing to do");
+        hcp("describe datastore/missing").failed(1, "use one of [shared]");
+    }
+
+    @Test
+    void plan_newDataStoreAndItsTenant_plansTheDataStore() {
+        Result result =
+                hcp("plan -f -", STORE.replace("shared", "next") + manifest("globe", "dataStore: {name: next}"));
+
+        assertThat(result.succeeded()).contains("create etcd");
+        assertThat(result.err()).contains("Tenant \"globe\" can be planned once datastore \"next\" exists");
+    }
+
+    @Test
+    void apply_secondDataStoreIsInvalid_createsNeither() {
+        String both = STORE.replace("shared", "first") + "---\n"
+                + STORE.replace("shared", "second").replace("members: 1", "members: 1, version: 3.2.0");
+
+        hcp("apply -f -", both).failed(1, "spec.managedEtcd.version");
+
+        hcp("describe datastore/first").failed(1, "does not exist");
+    }
 }

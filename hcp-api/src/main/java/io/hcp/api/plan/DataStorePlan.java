@@ -46,7 +46,7 @@ public record DataStorePlan(
     @Override
     public String toString() {
         String summary = isEmpty()
-                ? "nothing to do"
+                ? (obstacles.isEmpty() ? "nothing to do" : "blocked")
                 : PlanLines.count(changes.size(), "change") + ", " + PlanLines.count(steps.size(), "step");
         PlanLines lines = new PlanLines();
         lines.wrapped("Plan for datastore \"" + dataStore + "\": " + summary, "", "  ");

@@ -57,6 +57,12 @@ class LocalManagedEtcdIT {
                     .managedEtcd(etcd -> etcd.members(1).profile(profile -> profile.snapshotCount(500)))
                     .build();
             assertThat(hcp.sharedDataStores().plan(changed).interruptsTenants()).isTrue();
+            DataStore upgraded = DataStore.builder()
+                    .name("shared")
+                    .managedEtcd(etcd -> etcd.members(1).version("3.7.3"))
+                    .build();
+            assertThat(hcp.sharedDataStores().plan(upgraded).irreversible())
+                    .containsExactly("etcd cannot be downgraded to 3.6.16");
             ControlPlane acme = hcp.apply(LocalTestbed.describe("acme").withDataStore(d -> d.name("shared")))
                     .awaitReady(LocalTestbed.LIMIT);
 

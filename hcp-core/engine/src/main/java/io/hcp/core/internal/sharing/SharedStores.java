@@ -82,7 +82,11 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
         List<FieldChange> changes = Changes.between(intact(desired.name()), desired);
         try {
             if (StoreServer.isManaged(desired)) {
-                return stores.plan(desired, changes);
+                DataStorePlan plan = stores.plan(desired, changes);
+                if (plan.steps().isEmpty() && plan.obstacles().isEmpty()) {
+                    new StoreCheck(stores, desired).require();
+                }
+                return plan;
             }
             new StoreCheck(stores, desired).require();
             requireSameData(desired);

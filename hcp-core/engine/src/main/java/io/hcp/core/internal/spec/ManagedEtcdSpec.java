@@ -59,6 +59,12 @@ public record ManagedEtcdSpec(String store, ManagedEtcd etcd) {
                 .orElseThrow();
     }
 
+    /** Returns why a change from that version to this spec's cannot be undone, or empty if it can. */
+    public Optional<String> upgradeFrom(String running) {
+        return Optional.of("etcd cannot be downgraded to " + running)
+                .filter(any -> EtcdVersions.minor(running) < EtcdVersions.minor(version()));
+    }
+
     public Duration leafValidity() {
         return etcd.leafValidity().orElse(SpecDefaults.LEAF_VALIDITY);
     }

@@ -60,24 +60,33 @@ record LocalManagedEtcd(
         Optional<StoreRecord> record = StoreRecord.read(layout());
         validate(record);
         if (record.map(found -> found.phase().equals(StoreRecord.CREATING)).orElseGet(() -> !hasData())) {
-            return new DataStorePlan(
-                    store.name(), changes, List.of(step("create etcd", "etcd does not exist")), List.of(), false);
+            return planOf(changes, "create etcd", "etcd does not exist", Optional.empty());
         }
-        record.ifPresent(any -> requireData());
-        List<PlanStep> steps = record.isPresent() && current(blueprint(true)).isPresent()
-                ? List.of()
-                : List.of(step("start etcd", "no process runs with these settings"));
-        return new DataStorePlan(store.name(), changes, steps, List.of(), !steps.isEmpty());
+        if (record.isEmpty()) {
+            return planOf(changes, "start etcd", "its data exists", Optional.empty());
+        }
+        requireData();
+        if (current(blueprint(true)).isPresent()) {
+            return new DataStorePlan(store.name(), changes, List.of(), List.of(), false);
+        }
+        Optional<String> upgrade = record.get().version().flatMap(spec()::upgradeFrom);
+        return processes().isEmpty()
+                ? planOf(changes, "start etcd", "etcd is not running", upgrade)
+                : planOf(changes, "restart etcd", "its settings change", upgrade);
     }
 
-    private static PlanStep step(String id, String reason) {
-        return new PlanStep(id, reason, Set.of(), Optional.of(Component.ETCD), TYPICAL_START, Optional.empty());
+    private DataStorePlan planOf(List<FieldChange> changes, String id, String reason, Optional<String> irreversible) {
+        PlanStep step = new PlanStep(id, reason, Set.of(), Optional.of(Component.ETCD), TYPICAL_START, irreversible);
+        return new DataStorePlan(store.name(), changes, List.of(step), List.of(), hasData());
     }
 
     private void validate(Optional<StoreRecord> record) {
         Problems problems = new Problems();
         ManagedEtcdSpec spec = ManagedEtcdSpec.of(store).orElseThrow();
-        spec.running(record.flatMap(StoreRecord::version).orElseGet(spec::versionOfOneMember), Optional.empty())
+        spec.running(
+                        record.flatMap(StoreRecord::version)
+                                .orElseGet(spec.etcd().members() == 1 ? spec::versionOfOneMember : spec::version),
+                        Optional.empty())
                 .check(LocalRules.ALL, problems);
         if (spec.etcd().version().isPresent()) {
             spec.checkAgainst(record.flatMap(StoreRecord::version), Optional.empty(), problems);

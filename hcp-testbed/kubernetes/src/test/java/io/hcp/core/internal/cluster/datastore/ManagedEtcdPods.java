@@ -141,4 +141,10 @@ abstract class ManagedEtcdPods {
         apply(store);
         assertThat(world.objects()).isEqualTo(before);
     }
+
+    void annotate(String id, String key, String value) {
+        try (FakeUnderCluster kubectl = world.open()) {
+            var unused = kubectl.objects().replaceAsUser(object(id).withAnnotation(key, value));
+        }
+    }
 }

@@ -12,7 +12,6 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.cluster.MaintainedPods;
-import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,12 +68,6 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
         assertSettled(store(3));
         assertThat(stored(ACME)).containsExactly("one");
         assertThat(object("DataStore shared").annotation("hcp.io/recover-from")).isEmpty();
-    }
-
-    private void annotate(String id, String key, String value) {
-        try (FakeUnderCluster kubectl = world.open()) {
-            var unused = kubectl.objects().replaceAsUser(object(id).withAnnotation(key, value));
-        }
     }
 
     @Test

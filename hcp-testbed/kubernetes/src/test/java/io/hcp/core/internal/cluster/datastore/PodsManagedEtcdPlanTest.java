@@ -143,4 +143,62 @@ class PodsManagedEtcdPlanTest extends ManagedEtcdPods {
                 .isInstanceOf(InvalidSpecException.class)
                 .hasMessageContaining("use at least 3");
     }
+
+    @Test
+    void apply_volumeLostAndMoreMembers_replacesBeforeItAdds() {
+        apply(store(3));
+        loseVolume(1);
+
+        assertThat(ids(plan(store(5)))).containsSubsequence("replace members", "add members");
+        apply(store(5));
+
+        assertSettled(store(5));
+    }
+
+    @Test
+    void plan_signerLost_saysThatTenantsAreLockedOut() {
+        apply(store(1));
+        create(ACME);
+        world.destroy("Secret shared--etcd-signer");
+
+        DataStorePlan plan = plan(store(1));
+
+        assertThat(plan.interruptsTenants()).isTrue();
+        assertThat(plan.irreversible()).singleElement().asString().contains("restore its Secret from a backup");
+    }
+
+    @Test
+    void plan_creationThatWouldDeleteVolumes_cannotBeUndone() {
+        apply(store(1));
+        annotate("Secret shared--etcd-ca", "hcp.io/etcd-phase", "Creating");
+
+        assertThat(plan(store(1)).irreversible()).containsExactly("the existing volumes are deleted");
+    }
+
+    @Test
+    void plan_allMembersDown_isBlockedUnlessItRollsThem() {
+        apply(store(3));
+        world.breakPods(pod -> true);
+        members().forEach(pod -> world.destroy(pod.object().id()));
+        world.time().advance(Duration.ofMinutes(1));
+
+        assertThat(plan(store(3)).toString()).contains("blocked", "no etcd member");
+        assertThat(plan(store(etcd -> etcd.version("3.7.5"))).interruptsTenants())
+                .isTrue();
+    }
+
+    @Test
+    void plan_rollWhileAClaimIsBeingDeleted_isBlocked() {
+        apply(store(3));
+        world.destroy("PersistentVolumeClaim data-shared--etcd-0");
+
+        DataStorePlan plan = plan(store(etcd -> etcd.version("3.7.5")));
+
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.obstacles())
+                .singleElement()
+                .extracting(Obstacle::problem)
+                .asString()
+                .contains("data-shared--etcd-0");
+    }
 }

@@ -2,11 +2,13 @@ package io.hcp.core.internal.cluster.datastore.etcd;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.plan.Obstacle;
+import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.datastore.StoreServer;
 import io.hcp.core.internal.spec.ManagedEtcdSpec;
 import io.hcp.core.internal.spec.value.EtcdVersions;
 import io.hcp.core.internal.step.StepList;
@@ -20,6 +22,7 @@ import java.util.function.Function;
 record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTenants, ObservedStoreEtcd observed) {
     private static final String START = "start etcd";
     private static final String ADD = "add members";
+    private static final String MEMBERS_STAY = "etcd members cannot be removed";
     private static final Duration PER_MEMBER = Duration.ofSeconds(20);
 
     /**
@@ -30,8 +33,15 @@ record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTena
     StoreEtcdPlan plan(List<String> outdatedObjects) {
         StepList<StoreStep> steps = new StepList<>(Map.of());
         if (!outdatedObjects.isEmpty()) {
+            boolean locksOut = hasTenants
+                    && outdatedObjects.contains(Kind.SECRET + " " + StoreServer.tenantsAuthority(spec.store()));
             steps.add(
-                    StoreStep.of("apply objects", Duration.ofSeconds(1), StoreEtcdSteps::applyObjects),
+                    StoreStep.of("apply objects", Duration.ofSeconds(1), StoreEtcdSteps::applyObjects)
+                            .interrupting(locksOut)
+                            .losing(
+                                    when(
+                                            locksOut,
+                                            "the tenants' CA is replaced, which locks each tenant out until its next reconcile; to avoid that, restore its Secret from a backup")),
                     "missing or outdated: " + String.join(", ", outdatedObjects));
         }
         StoreEtcdBlockers blockers = new StoreEtcdBlockers(names, observed);
@@ -50,8 +60,10 @@ record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTena
 
     private Optional<Obstacle> create(StepList<StoreStep> steps) {
         steps.add(
-                step("create etcd", StoreEtcdSteps::create).interrupting(hasTenants),
-                "etcd %s starts empty, with %d members".formatted(spec.version(), desired()));
+                step("create etcd", StoreEtcdSteps::create)
+                        .interrupting(hasTenants)
+                        .losing(when(!observed.hasNoData(), "the existing volumes are deleted")),
+                "etcd " + spec.version() + " starts empty");
         admitTenants(steps, hasTenants);
         return Optional.empty();
     }
@@ -72,7 +84,8 @@ record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTena
             steps.add(
                     step("recover etcd", run -> run.recover(claim))
                             .interrupting(true)
-                            .losing(Optional.of("writes that " + claim + " lacks are lost")),
+                            .losing(Optional.of("writes that " + claim + " lacks are lost"
+                                    + (observed.volumes().members() < desired() ? ", and " + MEMBERS_STAY : ""))),
                     "annotation " + TenantResource.RECOVER_FROM + " names " + claim);
         } else if (blockers.ofVolumes().isPresent()) {
             return blockers.ofVolumes();
@@ -91,14 +104,17 @@ record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTena
                             .losing(Optional.of("volumes cannot shrink")),
                     "the spec has " + growth.size());
         }
+        List<String> deleted = observed.volumes().deleted();
+        if (observed.isOutdated() && observed.hasQuorum() && !deleted.isEmpty()) {
+            return Optional.of(VolumeClaims.deleted(names.tenant(), deleted));
+        }
         update(steps);
         return Optional.empty();
     }
 
     private void completeMembers(StepList<StoreStep> steps) {
         VolumeClaims volumes = observed.volumes();
-        Optional<String> added =
-                Optional.of("etcd members cannot be removed").filter(any -> volumes.members() < desired());
+        Optional<String> added = when(volumes.members() < desired(), MEMBERS_STAY);
         Optional<ObservedMembers> running = observed.members().filter(found -> !found.isScaledDown(volumes, desired()));
         if (running.isEmpty()) {
             steps.add(
@@ -130,14 +146,11 @@ record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTena
     }
 
     private void update(StepList<StoreStep> steps) {
-        Optional<String> upgrade = observed.state()
-                .version()
-                .filter(version -> EtcdVersions.minor(version) < EtcdVersions.minor(spec.version()))
-                .map(version -> "etcd cannot be downgraded to " + version);
+        Optional<String> upgrade = observed.state().version().flatMap(spec::upgradeFrom);
         if (observed.isOutdated() || steps.has(START) || steps.has(ADD)) {
             steps.add(
                     step("roll etcd", StoreEtcdSteps::update)
-                            .interrupting(desired() == 1)
+                            .interrupting(desired() == 1 || !observed.hasQuorum())
                             .losing(upgrade),
                     "the members restart one at a time, with the settings of the spec");
         } else if (!observed.drift().isEmpty()) {
@@ -153,5 +166,9 @@ record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTena
 
     private int desired() {
         return spec.etcd().members();
+    }
+
+    private static Optional<String> when(boolean condition, String text) {
+        return condition ? Optional.of(text) : Optional.empty();
     }
 }
