@@ -128,4 +128,14 @@ class FoundOlderObjectsTest {
                 .contains("StatefulSet acme-etcd")
                 .doesNotContain("remedy: retain instead");
     }
+
+    @Test
+    void finalSnapshot_unfinishedTenantAndOlderDataStore_isTakenWithoutARemedy() {
+        Simulation.Result result = Simulation.run(
+                History.parse(
+                        "3001028,PASSWORDS,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_DELETE_TENANT:3088:20000,REPLACE_SIGNER:4615:3000,CHANGE_FEATURE:6436:3000,KUBECTL_APPLY:9799:300,FAULT:3948:300,KUBECTL_DELETE_DATA_STORE:138:0,KUBECTL_APPLY:1170:3000,KUBECTL_EDIT_OBJECT:3627:0,RESTORE:1681:1000,KUBECTL_DELETE_TENANT:6143:0,RESTORE:8701:0,OLDER_OBJECT:3048:1000,KUBECTL_APPLY:4929:8000,OLDER_OBJECT:8857:1000,FAULT:8765:20000"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.story()).noneMatch(line -> line.contains("remedy: delete the final snapshot"));
+    }
 }

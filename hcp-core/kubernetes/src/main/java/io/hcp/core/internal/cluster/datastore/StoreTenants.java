@@ -69,7 +69,11 @@ public record StoreTenants(ClusterDataStores stores, StoreObjects objects, Provi
                 .name()
                 .filter(name -> tenant.tenantId().isPresent())
                 .flatMap(objects::find)
-                .filter(found -> found.has(tenant) || deleted.bootstrapped() || hasServed)
+                // A DataStore from a backup may lack the finalizer of a tenant whose API server has written data.
+                .filter(found -> found.has(tenant)
+                        || deleted.bootstrapped()
+                        || deleted.servedVersion().isPresent()
+                        || hasServed)
                 .filter(found -> found.other(tenant).isEmpty() && isReachable(found, tenant))
                 .filter(found -> !isOthers(found, tenant))
                 .map(found -> new StoreState(found.object().name(), true, true, true));
