@@ -138,4 +138,13 @@ class FoundOlderObjectsTest {
         assertThat(result.violation()).isEmpty();
         assertThat(result.story()).noneMatch(line -> line.contains("remedy: delete the final snapshot"));
     }
+
+    @Test
+    void upgrade_copiesOfAnUnconfirmedAdoptionAreLost_skipsNoStage() {
+        Simulation.Result result = Simulation.run(
+                History.parse(
+                        "3002049,ADOPTED,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,FAULT:741:0,KUBECTL_RESTORE:9398:3000,KUBECTL_SNAPSHOT:4452:300,KUBECTL_DELETE_OBJECT:8679:1000,KUBECTL_DELETE_REQUEST:2116:8000,FAULT:6501:3000,CHANGE_FEATURE:2654:1000,LOSE_VOLUME:234:8000,FAULT:7704:60000,APPLY:6976:60000,CHANGE_FEATURE:3265:300,OLDER_OBJECT:4868:8000,SNAPSHOT:3176:3000,OLDER_OBJECT:3322:3000,KUBECTL_EDIT_OBJECT:2436:3000,KUBECTL_FLEET:7833:0,CHANGE_FEATURE:8980:20000,KUBECTL_FLEET:7685:300,LOSE_IMAGES:4543:3000"));
+
+        assertThat(result.violation()).isEmpty();
+    }
 }

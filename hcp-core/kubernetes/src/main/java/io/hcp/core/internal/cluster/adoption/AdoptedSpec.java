@@ -8,6 +8,7 @@ import io.hcp.api.model.EgressPolicy;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.KubernetesProfile;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.Port;
 import io.hcp.api.model.ProvidedAuthorities;
@@ -90,6 +91,16 @@ public record AdoptedSpec(KamajiTenant running) {
         if (!problems.isEmpty()) {
             throw new InvalidSpecException(problems);
         }
+    }
+
+    /**
+     * Throws if the spec changes the version. This rule holds even if the copies of Kamaji's objects are lost, because the plans
+     * of an adoption have none of the checks and stages of an upgrade.
+     */
+    static void requireVersion(TenantControlPlane desired, KubernetesVersion served) {
+        same("spec.kubernetes.version", desired.kubernetesVersion(), served).ifPresent(problem -> {
+            throw new InvalidSpecException(problem);
+        });
     }
 
     private Stream<Optional<Problem>> identity(TenantControlPlane desired) {

@@ -70,7 +70,11 @@ public record Adopter(
         Optional<AdoptedSpec> rules = running.map(AdoptedSpec::new);
         TenantControlPlane spec =
                 resolver.resolve(rules.map(known -> known.complete(submitted)).orElse(submitted), stored);
-        rules.ifPresent(known -> known.check(spec));
+        rules.ifPresentOrElse(
+                known -> known.check(spec),
+                () -> stored.record()
+                        .flatMap(TenantRecord::servedVersion)
+                        .ifPresent(served -> AdoptedSpec.requireVersion(spec, served)));
         return spec;
     }
 
