@@ -147,4 +147,15 @@ class FoundOlderObjectsTest {
 
         assertThat(result.violation()).isEmpty();
     }
+
+    @Test
+    @Tag("remedy")
+    void restore_retainedTenantWithoutVolumesReturnsWithAMove_succeeds() {
+        Simulation.Result result = Simulation.run(
+                History.parse(
+                        "3003040,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,OLDER_COPY:8163:3000,BUCKET:6378:60000,APPLY:3531:8000,FAULT:5234:3000,TENANT_FROM_BACKUP:5008:0,LOSE_VOLUME:4936:20000,OLDER_COPY:4158:0,KUBECTL_CREDENTIAL:9430:3000,CONTROL_ROTATION:8481:3000,OLDER_COPY:6623:3000,KUBECTL_DELETE_TENANT:3032:1000,NODE_FAULT:3619:20000,OLDER_COPY:8014:8000,NODE_FAULT:8783:8000,TENANT_FROM_BACKUP:1994:60000,NODE_FAULT:805:60000,CHANGE_FEATURE:2361:300,SUSPEND:3759:0,MOVE:1869:8000,KUBECTL_APPLY:9377:8000,LOSE_IMAGES:7023:60000,MOVE:8245:3000,ENCRYPT:7241:3000,ROTATE:7808:180000,MOVE:1951:300,APPLY:155:0,SNAPSHOT:6565:300"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.story()).anyMatch(line -> line.contains("remedy: restore a snapshot"));
+    }
 }

@@ -155,17 +155,13 @@ public record RestoreSteps(
         resource.edit(context.lease(), object -> {
             TenantResource tenant = new TenantResource(object);
             TenantControlPlane expected = from.map(TenantRecord::spec).orElse(desired);
-            if (!TenantMetadata.strip(tenant.spec()).equals(TenantMetadata.strip(expected))) {
+            TenantRecord stored = tenant.record(cache.caSecret());
+            if (!TenantMetadata.strip(stored.spec()).equals(TenantMetadata.strip(expected))) {
                 throw context.changedMeanwhile();
             }
             return TenantResource.with(
                     RestoreProgress.begun(object, clock.serverTime()),
-                    restoring(
-                            restoration,
-                            from.isEmpty()
-                                    ? fresh
-                                    : tenant.record(cache.caSecret()).withSpec(desired),
-                            from.isEmpty()));
+                    restoring(restoration, from.isEmpty() ? fresh : stored.withSpec(desired), from.isEmpty()));
         });
     }
     /**
