@@ -158,4 +158,15 @@ class FoundOlderObjectsTest {
         assertThat(result.violation()).isEmpty();
         assertThat(result.story()).anyMatch(line -> line.contains("remedy: restore a snapshot"));
     }
+
+    @Test
+    @Tag("remedy")
+    void move_blockedAndPostponedForManifests_reportsItsBlockerAgain() {
+        Simulation.Result result = Simulation.run(
+                History.parse(
+                        "3004058,SHARED,RETAIN,ENCRYPT:4:20000,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,FAULT:6976:8000,RESTORE:685:8000,ROTATE:435:180000,ADOPTION:2884:300,ROTATE:8204:180000,ROTATE:2449:20000,ENCRYPT:5354:20000,APPLY:3391:0,DELETE_BY_PLAN:52:8000,KUBECTL_FLEET:5921:3000,ROTATE:1499:180000,KUBECTL_FLEET:9564:20000,CHANGE_FEATURE:6554:0,ENTER_MANAGED_ETCD:1089:41000,ENTER_MANAGED_ETCD:4201:3000,MANAGED_ETCD_FAULT:2933:300,FAULT:5828:60000,MANAGED_ETCD_FAULT:6651:300,FAULT:4188:8000,MANAGED_ETCD_FAULT:3125:20000,MOVE:1817:1000,MANAGED_ETCD_FAULT:979:20000,CHANGE_FEATURE:3932:3000"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.story()).anyMatch(line -> line.contains("remedy: stay in managed"));
+    }
 }

@@ -59,8 +59,11 @@ public record TenantMonitor(
                 .filter(known -> known.uid().equals(deleted.uid()))
                 .isPresent();
     }
-    /** Returns the time of the next certificate renewal or key rotation. */
+    /** Returns the time of the next certificate renewal or key rotation, or a past time if a step has requested a reconcile. */
     Optional<Instant> due() {
+        if (changes.takeRequest()) {
+            return Optional.of(Instant.EPOCH);
+        }
         return resource.known()
                 .map(TenantResource::spec)
                 .filter(spec -> spec.networkProfile().address().isPresent())

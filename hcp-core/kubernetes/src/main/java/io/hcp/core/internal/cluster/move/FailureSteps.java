@@ -36,7 +36,7 @@ public record FailureSteps(TenantResourceClient resource, ObservedChanges change
     /** Returns the step that requests another reconcile, which starts a blocked move or reports its blocker. */
     ClusterStep postpone() {
         return ClusterStep.of("postpone move", Duration.ZERO, context -> {
-            changes.add();
+            changes.requestReconcile();
             return "until the next reconcile";
         });
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 public final class ObservedChanges {
     private long observed;
     private long reconciled;
+    private boolean isRequested;
 
     /**
      * Returns a version string for an object. It is based on {@code metadata.generation} if the object has one, so that
@@ -35,6 +36,19 @@ public final class ObservedChanges {
     /** Requests another reconcile after the operation that is being planned. */
     public synchronized void add() {
         observed++;
+    }
+
+    /** Like {@link #add}, for an operation that may change no watched object, so that no event would start the reconcile. */
+    public synchronized void requestReconcile() {
+        observed++;
+        isRequested = true;
+    }
+
+    /** Returns whether a reconcile was requested since the last call, and none has started since. */
+    public synchronized boolean takeRequest() {
+        boolean wasRequested = isRequested && reconciled < observed;
+        isRequested = false;
+        return wasRequested;
     }
 
     public synchronized long count() {
