@@ -4,6 +4,7 @@ import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.record.DataLocation;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -17,6 +18,9 @@ record Moves(Administrator administrator, Platform platform, Model model, Histor
     private static final Pattern REFUSED = Pattern.compile(
             "the move to .* has failed|encrypted with KMS, and|would go backwards|while its Kubernetes version changes"
                     + "|while its keys are rotated|cancel their moves|spec\\.dataStore\\.(name|moveFrom) is \"");
+
+    private static final Pattern RETAINED =
+            Pattern.compile("the retained data is in (?:datastore \"([a-z]+)\"|the dedicated etcd): delete");
 
     String request(SimulatedProcess process, Random choice) {
         return request(process, History.oneOf(STORES, choice), choice);
@@ -42,6 +46,25 @@ record Moves(Administrator administrator, Platform platform, Model model, Histor
 
     /** Makes Git name the datastore that has the data, if the CRD or the status refuses what it says. */
     Optional<String> followRemedy() {
+        return recreate().or(this::stay);
+    }
+
+    private Optional<String> recreate() {
+        return model.tenant()
+                .flatMap(tenant -> RETAINED.matcher(Remedies.problem(tenant))
+                        .results()
+                        .findFirst()
+                        .map(found -> {
+                            String location =
+                                    Objects.requireNonNullElse(found.group(1), DataStoreProfile.DEDICATED_ETCD);
+                            platform.move(location, location);
+                            administrator.update(tenant.with("Retain", "spec", "lifecycle", "deletionPolicy"));
+                            administrator.world().destroy(Model.TENANT);
+                            return "create the tenant again in " + location;
+                        }));
+    }
+
+    private Optional<String> stay() {
         boolean isRefused = !administrator.acceptsDataStore(platform.tenant())
                 || model.tenant()
                         .map(Remedies::problem)

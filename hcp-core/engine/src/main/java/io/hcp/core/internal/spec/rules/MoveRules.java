@@ -58,4 +58,19 @@ public final class MoveRules {
                             + Stores.describe(location)));
         }
     }
+
+    /**
+     * Throws if the new custom resource of a retained tenant names another datastore than the one that has the data. Its CRD
+     * regards that name as the data's location, and so refuses the edits that {@link #requireLocation} suggests.
+     */
+    public static void requireRetainedLocation(TenantControlPlane spec, String location) {
+        if (spec.dataStore().moveFrom().isEmpty() && !Stores.of(spec).equals(location)) {
+            throw new InvalidSpecException(Problem.of(
+                    "Immutable",
+                    NAME,
+                    spec.dataStore().name().orElse("(unset)"),
+                    "the retained data is in %s: delete this TenantControlPlane with deletionPolicy Retain, and create it again with that datastore"
+                            .formatted(Stores.describe(location))));
+        }
+    }
 }

@@ -117,6 +117,9 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
     private static void checkChange(
             TenantRecord before, TenantControlPlane desired, StoredTenant stored, Optional<Restoration> restoration) {
         String location = Stores.of(before.spec());
+        if (stored.resource().isPresent() && stored.retainedId().isPresent()) {
+            MoveRules.requireRetainedLocation(desired, location);
+        }
         MoveRules.requireLocation(
                 desired,
                 location,
