@@ -1,14 +1,14 @@
 ---
 outcome: "PASSED"
-commit: "b9247aeb"
-inputs: "dd0d3d16d0c4a63a"
-date: "2026-12-30"
+commit: "990d79ed"
+inputs: "756b669e4e484f95"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 536
+seconds: 598
 figures:
 - "the isolation suite passed with 94 attempts"
-- "5 tenants lost none of 8014 acknowledged writes while a member was killed, a volume\
+- "5 tenants lost none of 9145 acknowledged writes while a member was killed, a volume\
   \ was deleted and the certificates were renewed"
-- "105 s after a TenantOperation asked for a restore, all tenants had exactly the\
-  \ 8066 ConfigMaps of the snapshot, and earlier watches got 410 Gone"
+- "87 s after a TenantOperation asked for a restore, all tenants had exactly the 9196\
+  \ ConfigMaps of the snapshot, and earlier watches got 410 Gone"
 problems: []
