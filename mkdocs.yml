@@ -77,6 +77,7 @@ nav:
       - operations/postgresql.md
       - operations/moving.md
       - operations/monitoring.md
+      - operations/cluster-api.md
       - operations/kamaji.md
       - upgrading.md
   - Troubleshooting:

@@ -23,6 +23,7 @@
     <module>hcp-core</module>
     <module>hcp-datastore</module>
     <module>hcp-micrometer</module>
+    <module>hcp-cluster-api</module>
     <module>hcp-operator</module>
     <module>hcp-testbed/fake</module>
     <module>hcp-spring-boot</module>

@@ -85,6 +85,11 @@
       </dependency>
       <dependency>
         <groupId>io.hcp</groupId>
+        <artifactId>hcp-cluster-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.hcp</groupId>
         <artifactId>hcp-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

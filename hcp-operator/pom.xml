@@ -35,6 +35,10 @@
       <groupId>io.hcp</groupId>
       <artifactId>hcp-micrometer</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.hcp</groupId>
+      <artifactId>hcp-cluster-api</artifactId>
+    </dependency>
     <!-- The image has the command line tool too. -->
     <dependency>
       <groupId>io.hcp</groupId>

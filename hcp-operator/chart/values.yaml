@@ -66,6 +66,12 @@ monitoring:
 # This grants "get nodes/proxy", which also allows running commands in any pod of the cluster.
 usage: false
 
+# The control plane provider for Cluster API.
+clusterApi:
+  enabled: false
+  # For each namespace of Clusters, the namespace of their tenants, such as {team-a: tenants-a}. Both must exist.
+  namespaces: {}
+
 # Lets the operator adopt tenants from Kamaji, in the namespaces that it manages.
 kamajiAdoption: false
 

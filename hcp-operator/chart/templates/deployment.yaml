@@ -95,6 +95,9 @@ spec:
             {{- if $monitoring.scrapeTenants }}
             - --component-metrics
             {{- end }}
+            {{- if dig "enabled" false (.Values.clusterApi | default dict) }}
+            - --cluster-api
+            {{- end }}
           {{- with $bucket.secretName }}
           envFrom:
             - secretRef: {name: {{ . | quote -}} }

@@ -6,6 +6,7 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.error.HcpException;
+import io.hcp.clusterapi.ClusterApiProvider;
 import io.hcp.core.HostedControlPlanes;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -23,6 +24,8 @@ public final class Main {
               --bucket-lock-days=DAYS      locks new snapshots in compliance mode
               --usage                      also measures requests, CPU and memory of each tenant
               --component-metrics          also serves the metrics of tenants' components at /components/NAMESPACE/POD/COMPONENT
+              --cluster-api                also runs the control plane provider for Cluster API
+            hcp-operator cluster-api       runs only that provider, in a management cluster without tenants
             hcp-operator plan NAMESPACE    prints what the operator would do with each tenant; changes nothing
             hcp-operator recover --bucket=URL --identity=FILE [OPTIONS] [NAMESPACE[/TENANT]...]
                                            restores the tenants that are in the bucket but not in the cluster
@@ -54,10 +57,15 @@ public final class Main {
         String command = arguments.isEmpty() || arguments.contains("--help") ? "" : arguments.get(0);
         if (command.equals("run")) {
             OperatorOptions options = OperatorOptions.parse(arguments.subList(1, arguments.size()));
-            Operator operator = Operator.start(client(), options);
-            // Close the operator on shutdown, so that other operator instances can take over its tenants immediately.
-            Runtime.getRuntime()
-                    .addShutdownHook(OperatorThreads.named("hcp-shutdown-").newThread(operator::close));
+            KubernetesClient client = client();
+            closeOnShutdown(Operator.start(client, options)::close);
+            if (options.clusterApi()) {
+                startProvider(client);
+            }
+            new CountDownLatch(1).await();
+        }
+        if (command.equals("cluster-api") && arguments.size() == 1) {
+            startProvider(client());
             new CountDownLatch(1).await();
         }
         if (command.equals("recover")) {
@@ -71,6 +79,16 @@ public final class Main {
         }
         System.out.println(USAGE);
         return arguments.contains("--help") ? 0 : 2;
+    }
+
+    private static void startProvider(KubernetesClient client) {
+        closeOnShutdown(ClusterApiProvider.start(client, NamespacePermissions.home(client))::close);
+    }
+
+    /** Closing releases the Leases, so that other instances can take over immediately. */
+    private static void closeOnShutdown(Runnable close) {
+        Runtime.getRuntime()
+                .addShutdownHook(OperatorThreads.named("hcp-shutdown-").newThread(close));
     }
 
     private static int plan(String namespace) {

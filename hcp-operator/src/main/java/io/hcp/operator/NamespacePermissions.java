@@ -68,12 +68,17 @@ record NamespacePermissions(KubernetesClient client, String namespace) {
     }
 
     HcpException missing() {
-        String home = Objects.requireNonNullElse(client.getNamespace(), "hcp-system");
+
         return new HcpException(
                 ErrorKind.BLOCKED,
                 "the operator has no permissions in namespace " + namespace,
                 "run kubectl -n %1$s create rolebinding %2$s --clusterrole=%3$s --serviceaccount=%4$s:%2$s"
-                        .formatted(namespace, Operator.NAME, CLUSTER_ROLE, home));
+                        .formatted(namespace, Operator.NAME, CLUSTER_ROLE, home(client)));
+    }
+
+    /** Returns the namespace that the operator runs in. */
+    static String home(KubernetesClient client) {
+        return Objects.requireNonNullElse(client.getNamespace(), "hcp-system");
     }
 
     /** Returns the operator's RoleBinding, or empty if the permissions come from a binding with another name. */

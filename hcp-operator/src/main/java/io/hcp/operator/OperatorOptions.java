@@ -16,7 +16,8 @@ record OperatorOptions(
         Optional<Path> snapshots,
         Optional<BucketOptions> bucket,
         boolean usage,
-        boolean componentMetrics) {
+        boolean componentMetrics,
+        boolean clusterApi) {
     private static final Pattern ADDRESS = Pattern.compile("(.*):(\\d{1,5})");
     private static final int DEFAULT_PORT = 8080;
     private static final int LAST_PORT = 65_535;
@@ -26,6 +27,7 @@ record OperatorOptions(
         Optional<Path> snapshots = Optional.empty();
         boolean usage = false;
         boolean componentMetrics = false;
+        boolean clusterApi = false;
         Optional<BucketOptions> bucket = BucketOptions.parse(arguments);
         for (String argument : arguments) {
             String value = argument.substring(argument.indexOf('=') + 1);
@@ -40,17 +42,19 @@ record OperatorOptions(
                 usage = true;
             } else if (argument.equals("--component-metrics")) {
                 componentMetrics = true;
+            } else if (argument.equals("--cluster-api")) {
+                clusterApi = true;
             } else {
                 throw invalid(
                         "option",
                         argument,
-                        "use --listen=HOST:PORT, --snapshots=DIRECTORY, --bucket=URL, --usage or --component-metrics");
+                        "use --listen=HOST:PORT, --snapshots=DIRECTORY, --bucket=URL, --usage, --component-metrics or --cluster-api");
             }
         }
         if (bucket.isPresent() && snapshots.isPresent()) {
             throw invalid("--snapshots", snapshots.get().toString(), "use either this or --bucket");
         }
-        return new OperatorOptions(listen, snapshots, bucket, usage, componentMetrics);
+        return new OperatorOptions(listen, snapshots, bucket, usage, componentMetrics, clusterApi);
     }
 
     private static InetSocketAddress address(String text) {

@@ -36,6 +36,12 @@ class ChartTest {
     }
 
     @Test
+    void clusterApiCrds_ofTheChart_haveTheFieldsOfATenant() throws IOException {
+        assertGenerated(
+                "chart/files/cluster-api/crds.yaml", ClusterApiCrds.all().map(PortableYaml::write));
+    }
+
+    @Test
     void namespacePolicy_ofTheChart_isThatOfTheLibrary() throws IOException {
         assertGenerated("chart/files/namespace-policy.yaml", NamespacePolicy.objects());
     }

@@ -18,7 +18,7 @@ class OperatorOptionsTest {
     void parse_nothing_hasTheDefaults() {
         assertThat(OperatorOptions.parse(List.of()))
                 .isEqualTo(new OperatorOptions(
-                        new InetSocketAddress(8080), Optional.empty(), Optional.empty(), false, false));
+                        new InetSocketAddress(8080), Optional.empty(), Optional.empty(), false, false, false));
     }
 
     @Test
@@ -38,12 +38,12 @@ class OperatorOptionsTest {
         "--listen=:65536, :8080",
         "--snapshots=, an existing directory",
         "--snapshots=pom.xml, an existing directory",
-        "--usage=false, --usage or --component-metrics",
+        "--usage=false, --component-metrics or --cluster-api",
         "--bucket=backups, s3://backups/tenants",
         "--bucket-endpoint=https://objects.example.com, add --bucket",
         "--bucket-lock-days=0, a positive integer",
-        "--bucket-colour=red, --usage or --component-metrics",
-        "tenants, --usage or --component-metrics"
+        "--bucket-colour=red, --component-metrics or --cluster-api",
+        "tenants, --component-metrics or --cluster-api"
     })
     void parse_invalidOption_namesTheRemedy(String argument, String remedy) {
         assertThatThrownBy(() -> OperatorOptions.parse(List.of(argument)))

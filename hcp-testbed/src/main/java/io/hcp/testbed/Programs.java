@@ -26,6 +26,7 @@ public final class Programs {
     private static final String CLOUDNATIVE_PG_VERSION = "1.30.2";
     private static final String BARMAN_CLOUD_VERSION = "0.15.0";
     private static final String VERSITYGW_VERSION = "1.8.0";
+    private static final String CLUSTER_API_VERSION = "1.14.2";
 
     private Programs() {}
 
@@ -63,6 +64,7 @@ public final class Programs {
             case "cloudnative-pg" -> CLOUDNATIVE_PG_VERSION;
             case "barman-cloud" -> BARMAN_CLOUD_VERSION;
             case "versitygw" -> VERSITYGW_VERSION;
+            case "capi-core", "capi-kubeadm", "clusterctl" -> CLUSTER_API_VERSION;
             default -> KUBERNETES_VERSION;
         };
     }

@@ -18,6 +18,7 @@ enum Suite {
     OPERATOR("Can I install, update and replace the operator?"),
     CRASHES("What happens when the process is killed during an operation?"),
     KAMAJI("Can I adopt tenants of Kamaji?"),
+    CLUSTER_API("Can Cluster API manage tenants and their machines?"),
     EMBEDDING("Does the library work in my application?"),
     COST("How fast is it, and what does a tenant cost?"),
     NIGHTLY("Does it hold for long runs, large fleets and rare histories?");

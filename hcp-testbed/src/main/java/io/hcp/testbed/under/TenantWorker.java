@@ -91,12 +91,14 @@ public final class TenantWorker {
      * @param command {@code kubeadm join} with its arguments
      */
     public CommandLine.Result runJoinCommand(String command) {
-        return exec(
-                "bash",
-                "-c",
-                AWAIT_CONTAINERD + "PATH=/etc/under:$PATH exec " + command
-                        + " --cri-socket=unix:///run/containerd/containerd.sock --patches=/etc/under/patches"
-                        + " --ignore-preflight-errors=SystemVerification"); // The host may use cgroup v1.
+        return runScript("exec " + command
+                + " --cri-socket=unix:///run/containerd/containerd.sock --patches=/etc/under/patches"
+                + " --ignore-preflight-errors=SystemVerification"); // The host may use cgroup v1.
+    }
+
+    /** Runs a shell script with kubeadm on its path, as soon as containerd is ready. */
+    public CommandLine.Result runScript(String script) {
+        return exec("bash", "-c", AWAIT_CONTAINERD + "export PATH=/etc/under:$PATH; " + script);
     }
 
     /** Runs a command on the worker, for at most two minutes. */

@@ -1,10 +1,10 @@
 package io.hcp.e2e.support.postgresql;
 
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.e2e.support.pods.GoModules;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.Credential;
-import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.cluster.NamespaceSecrets;
 import io.hcp.testbed.under.image.Image;
@@ -13,15 +13,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Installs the CloudNativePG operator from its release manifest, with a locally built image. */
 public final class DatabaseOperator {
@@ -48,15 +45,8 @@ public final class DatabaseOperator {
      * local.
      */
     private static String manifest(String module, String version, String file) {
-        String json = CommandLine.run(
-                        LIMIT, Map.of(), List.of("go", "mod", "download", "-json", module + "@v" + version))
-                .orThrow();
-        Matcher directory = Pattern.compile("\"Dir\": \"([^\"]+)\"").matcher(json);
-        if (!directory.find()) {
-            throw new IllegalStateException("go does not tell where the module is: " + json);
-        }
         try {
-            return Files.readString(Path.of(directory.group(1), file))
+            return Files.readString(GoModules.directory(module, version).resolve(file))
                     .replace("imagePullPolicy: Always", "imagePullPolicy: IfNotPresent");
         } catch (IOException e) {
             throw new UncheckedIOException(e);

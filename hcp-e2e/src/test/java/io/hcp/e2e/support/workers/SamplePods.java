@@ -54,7 +54,7 @@ public record SamplePods(Kubectl kubectl, KubernetesClient client) {
                 command: [sh, -c, "while :; do date; sleep 0.5; done"]
             """.formatted(Image.BUSYBOX);
 
-    void create() {
+    public void create() {
         String unused = kubectl.apply(WEB).orThrow();
     }
 

@@ -28,7 +28,8 @@ enum Family {
     KUBE_ROUTER(List.of("kube-router"), List.of("2.1.0")),
     CLOUDNATIVE_PG(List.of("cloudnative-pg"), List.of("1.30.2")),
     BARMAN_CLOUD(List.of("barman-cloud"), List.of("0.15.0")),
-    VERSITYGW(List.of("versitygw"), List.of("1.8.0"));
+    VERSITYGW(List.of("versitygw"), List.of("1.8.0")),
+    CLUSTER_API(List.of("capi-core", "capi-kubeadm", "clusterctl"), List.of("1.14.2"));
 
     /**
      * Matches version output such as {@code Kubernetes v1.36.3}, {@code Client Version: v1.36.3}, {@code etcd Version:

@@ -69,6 +69,8 @@ record Recipe(Family family, String version) {
             case "metallb-controller" -> "controller";
             case "metallb-speaker" -> "speaker";
             case "cloudnative-pg", "barman-cloud" -> "manager";
+            case "capi-core" -> "core";
+            case "capi-kubeadm" -> "kubeadm";
             default -> program.name();
         };
     }
@@ -101,6 +103,13 @@ record Recipe(Family family, String version) {
             case CLOUDNATIVE_PG -> CLOUDNATIVE_PG + "/cmd/" + builtName(program);
             case BARMAN_CLOUD -> "github.com/cloudnative-pg/plugin-barman-cloud/cmd/" + builtName(program);
             case VERSITYGW -> "github.com/versity/versitygw/cmd/versitygw";
+            case CLUSTER_API ->
+                "sigs.k8s.io/cluster-api/"
+                        + switch (program.name()) {
+                            case "capi-core" -> "core";
+                            case "capi-kubeadm" -> "bootstrap/kubeadm";
+                            default -> "cmd/clusterctl";
+                        };
         };
     }
 

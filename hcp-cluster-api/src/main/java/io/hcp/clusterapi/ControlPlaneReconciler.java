@@ -1,0 +1,81 @@
+package io.hcp.clusterapi;
+
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.HttpURLConnection;
+import java.time.Clock;
+import java.util.Optional;
+
+/**
+ * Reconciles an HcpControlPlane. It reads from the API servers and not from a cache, because a stale copy could miss the pause of
+ * {@code clusterctl move}. Thread-safe for different control planes.
+ */
+record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespaces, Clock clock) {
+    /**
+     * Reconciles, and writes the status.
+     *
+     * @return whether no watch will report the end of what the control plane waits for
+     */
+    boolean reconcile(String namespace, String name) {
+        GenericKubernetesResource stored = client.genericKubernetesResources(Kinds.CONTROL_PLANE)
+                .inNamespace(namespace)
+                .withName(name)
+                .get();
+        if (stored == null || new ControlPlaneView(stored).hasMoved()) {
+            return false;
+        }
+        ControlPlaneClient controlPlane = new ControlPlaneClient(client, stored);
+        StatusBuilder status = new StatusBuilder(controlPlane.current(), clock.instant());
+        boolean isWaiting = true;
+        try {
+            if (!advance(controlPlane, status)) {
+                return false;
+            }
+            isWaiting = controlPlane.current().isDeleting();
+        } catch (BlockedException e) {
+            status.fail(e.reason(), String.valueOf(e.getMessage()));
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+                return true;
+            }
+            status.fail("RequestFailed", Requests.reason(e));
+        }
+        if (controlPlane.current().endpoint().isPresent() && status.hasTenant()) {
+            status.initialized();
+        }
+        controlPlane.writeStatus(status);
+        return isWaiting;
+    }
+
+    /** Returns false if the control plane is gone afterwards. */
+    private boolean advance(ControlPlaneClient controlPlane, StatusBuilder status) {
+        ControlPlaneView view = controlPlane.current();
+        Optional<ClusterView> cluster = view.clusterName()
+                .map(name -> client.genericKubernetesResources(Kinds.CLUSTER)
+                        .inNamespace(view.namespace())
+                        .withName(name)
+                        .get())
+                .map(ClusterView::new);
+        boolean isPaused =
+                view.isPaused() || cluster.filter(ClusterView::isPaused).isPresent();
+        status.set(StatusCondition.of("Paused", isPaused));
+        if (isPaused) {
+            return true;
+        }
+        Optional<ClusterView> user = cluster.filter(
+                found -> found.controlPlane().equals(Optional.of(view.metadata().getName())));
+        if (view.isDeleting() && user.map(ClusterView::isDeleting).orElse(true)) {
+            return !new TenantDeletion(client, namespaces, controlPlane, status).advance();
+        }
+        status.set(
+                view.isDeleting()
+                        ? new StatusCondition(
+                                "Deleting", "True", "ClusterExists", "the tenant is kept until the Cluster is deleted")
+                        : StatusCondition.of("Deleting", false));
+        ClusterView owner = user.orElseThrow(() -> new BlockedException(
+                "WaitingForCluster", "no Cluster uses " + view, "name it in spec.controlPlaneRef of a Cluster"));
+        new TenantProvisioning(client, namespaces.of(view.namespace()), controlPlane, owner, status).advance();
+        return true;
+    }
+}

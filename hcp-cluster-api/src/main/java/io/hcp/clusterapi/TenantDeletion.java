@@ -1,0 +1,45 @@
+package io.hcp.clusterapi;
+
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.util.Optional;
+
+/** Deletes the tenant of a control plane after the Cluster's Machines, and then releases the control plane. */
+record TenantDeletion(
+        KubernetesClient client, TenantNamespaces namespaces, ControlPlaneClient controlPlane, StatusBuilder status) {
+
+    /** Returns whether the deletion has finished. */
+    boolean advance() {
+        ControlPlaneView view = controlPlane.current();
+        Optional<String> remaining = view.clusterName()
+                .filter(any -> view.resource().hasFinalizer(ControlPlaneView.FINALIZER))
+                .flatMap(cluster -> machines(cluster).or(() -> tenant(cluster)));
+        remaining.ifPresentOrElse(
+                message -> status.set(StatusCondition.of("Deleting", true).withMessage(message)),
+                controlPlane::removeFinalizer);
+        return remaining.isEmpty();
+    }
+
+    private Optional<String> machines(String cluster) {
+        int count = client.genericKubernetesResources(Kinds.MACHINE)
+                .inNamespace(controlPlane.current().namespace())
+                .withLabel(Kinds.CLUSTER_NAME, cluster)
+                .list()
+                .getItems()
+                .size();
+        return count == 0 ? Optional.empty() : Optional.of("waiting for the deletion of Machines: " + count);
+    }
+
+    private Optional<String> tenant(String cluster) {
+        ControlPlaneView view = controlPlane.current();
+        TenantNamespace tenants = namespaces.of(view.namespace());
+        return tenants.find(TenantManifest.name(view.namespace(), cluster))
+                .filter(tenant -> tenant.belongsTo(view))
+                .map(tenant -> {
+                    status.observe(tenant);
+                    if (!tenant.isDeleting()) {
+                        tenants.delete(tenant);
+                    }
+                    return "waiting for the deletion of " + tenant;
+                });
+    }
+}
