@@ -4,8 +4,8 @@
 {{- $namespaces := $clusterApi.namespaces | default dict }}
 {{- $bindings := dict .Release.Namespace "hcp-cluster-api-settings" }}
 {{- range $clusters, $tenants := $namespaces }}
-{{- if or (hasKey $namespaces $tenants) (has $.Release.Namespace (list $clusters $tenants)) }}
-{{- fail (printf "clusterApi.namespaces: %s is mapped to %s, which would expose keys. Remedy: use separate namespaces for Clusters, tenants and the operator" $clusters $tenants) }}
+{{- if or (hasKey $namespaces $tenants) (hasKey $bindings $tenants) (has $.Release.Namespace (list $clusters $tenants)) }}
+{{- fail (printf "clusterApi.namespaces: %s is mapped to %s, which would expose keys. Remedy: give each team a namespace for Clusters and one for tenants, and the operator another" $clusters $tenants) }}
 {{- end }}
 {{- $_ := set $bindings $clusters "hcp-cluster-api-clusters" }}
 {{- if not (contains "/" $tenants) }}

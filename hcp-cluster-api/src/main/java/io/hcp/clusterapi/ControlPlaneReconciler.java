@@ -65,7 +65,12 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
         }
         Optional<ClusterView> user = cluster.filter(
                 found -> found.controlPlane().equals(Optional.of(view.metadata().getName())));
-        if (view.isDeleting() && user.map(ClusterView::isDeleting).orElse(true)) {
+        if (view.isDeleting() && cluster.isPresent() && user.isEmpty()) {
+// The Cluster uses another control plane, which may be a copy with the same tenant.
+controlPlane.removeFinalizer();
+return false;
+}
+if (view.isDeleting() && user.map(ClusterView::isDeleting).orElse(true)) {
             return !new TenantDeletion(client, namespaces, controlPlane, status).advance();
         }
         status.set(

@@ -1,4 +1,9 @@
 package io.hcp.clusterapi;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.EditReplacePatchable;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.fabric8.kubernetes.api.model.Status;
@@ -10,7 +15,9 @@ import java.util.function.Supplier;
 
 /** What the provider's requests to both clusters have in common. */
 final class Requests {
-    private Requests() {}
+    private static final KubernetesSerialization JSON = new KubernetesSerialization();
+
+private Requests() {}
 
     /** Applies an object server-side, and takes over fields that others have changed. */
     @CanIgnoreReturnValue
@@ -37,4 +44,9 @@ final class Requests {
                     "bind ClusterRole %s to the provider in namespace %s".formatted(role, namespace));
         }
     }
+
+@CanIgnoreReturnValue
+static GenericKubernetesResource merge(EditReplacePatchable<GenericKubernetesResource> resource, Fields patch) {
+return resource.patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(patch.values()));
+}
 }

@@ -36,10 +36,17 @@ record TenantDeletion(
                 .filter(tenant -> tenant.belongsTo(view))
                 .map(tenant -> {
                     status.observe(tenant);
-                    if (!tenant.isDeleting()) {
-                        tenants.delete(tenant);
-                    }
+TenantView current = policy().values().isEmpty() ? tenant : tenants.setLifecycle(tenant, policy());
+if (!current.isDeleting()) {
+tenants.delete(current);
+}
                     return "waiting for the deletion of " + tenant;
                 });
     }
+
+/** Returns the deletion policy of the control plane. The tenant may not have it yet, and it may change during the deletion. */
+private Fields policy() {
+Fields lifecycle = controlPlane.current().fields().object("spec.tenant.lifecycle");
+return Fields.EMPTY.withIfPresent("deletionPolicy", lifecycle.value("deletionPolicy")).withIfPresent("snapshotRecipient", lifecycle.value("snapshotRecipient"));
+}
 }

@@ -1,4 +1,5 @@
 package io.hcp.clusterapi;
+import java.util.function.Supplier;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
@@ -28,18 +29,27 @@ record TenantNamespace(KubernetesClient client, String name) {
     }
 
     TenantView apply(GenericKubernetesResource manifest) {
-        try {
-            return new TenantView(Requests.apply(tenants().resource(manifest)));
-        } catch (KubernetesClientException e) {
-            if (e.getCode() == UNPROCESSABLE) {
-                throw new BlockedException(
-                        "SpecRefused", Requests.reason(e), "correct version, replicas or tenant in the spec");
-            }
-            throw e;
-        }
-    }
+return write(() -> Requests.apply(tenants().resource(manifest)));
+}
 
-    /** Deletes the tenant unless it has changed since it was read. Its operator then follows its deletion policy. */
+/** Changes only these fields of {@code spec.lifecycle}, so that no other problem of the spec can keep them back. */
+TenantView setLifecycle(TenantView tenant, Fields lifecycle) {
+Fields patch = Fields.EMPTY.with("spec.lifecycle", lifecycle.values()).with("metadata.uid", tenant.resource().getMetadata().getUid());
+return write(() -> Requests.merge(tenants().withName(tenant.name()), patch));
+}
+
+private static TenantView write(Supplier<GenericKubernetesResource> request) {
+try {
+return new TenantView(request.get());
+} catch (KubernetesClientException e) {
+if (e.getCode() == UNPROCESSABLE) {
+throw new BlockedException("SpecRefused", Requests.reason(e), "correct version, replicas or tenant in the spec");
+}
+throw e;
+}
+}
+
+/** Deletes the tenant unless it has changed since it was read. Its operator then follows its deletion policy. */
     void delete(TenantView tenant) {
         tenants()
                 .withName(tenant.name())

@@ -1,4 +1,6 @@
 package io.hcp.clusterapi;
+import java.util.Collections;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Secret;
@@ -57,12 +59,6 @@ final class TenantNamespaces implements AutoCloseable {
         Matcher target = target(clusters);
         String name = target.group("namespace");
         Optional<Secret> remote = Optional.ofNullable(target.group("secret")).map(this::secret);
-        if (remote.isEmpty() && name.equals(clusters)) {
-            throw new BlockedException(
-                    "NamespaceNotMapped",
-                    "namespace " + clusters + " is mapped to itself, which would show its users the tenants' CA keys",
-                    remedy(clusters));
-        }
         String source = target.group()
                 + remote.map(secret -> " " + secret.getMetadata().getResourceVersion())
                         .orElse("");
@@ -73,21 +69,20 @@ final class TenantNamespaces implements AutoCloseable {
     }
 
     private Matcher target(String clusters) {
-        return Optional.ofNullable(client.configMaps()
-                        .inNamespace(home)
-                        .withName(Kinds.PROVIDER)
-                        .get())
-                .map(map -> map.getData().get(clusters))
-                .map(TARGET::matcher)
-                .filter(Matcher::matches)
-                .orElseThrow(() -> new BlockedException(
-                        "NamespaceNotMapped",
-                        "namespace " + clusters + " is not mapped to a namespace of tenants",
-                        remedy(clusters)));
-    }
+Map<String, String> mapping = Optional.ofNullable(client.configMaps().inNamespace(home).withName(Kinds.PROVIDER).get()).map(ConfigMap::getData).orElse(Map.of());
+String target = mapping.getOrDefault(clusters, "");
+Matcher parts = TARGET.matcher(target);
+if (!parts.matches()) {
+throw new BlockedException("NamespaceNotMapped", "namespace " + clusters + " is not mapped to a namespace of tenants", remedy(clusters));
+}
+if (target.equals(home) || mapping.containsKey(target) || Collections.frequency(mapping.values(), target) > 1) {
+throw new BlockedException("NamespaceShared", "namespace %s is mapped to %s, which has another use and would expose keys".formatted(clusters, target), remedy(clusters));
+}
+return parts;
+}
 
-    private String remedy(String clusters) {
-        return "ask an administrator to set key %s of ConfigMap %s/%s to another namespace"
+private String remedy(String clusters) {
+        return "ask an administrator to set key %s of ConfigMap %s/%s to a namespace that is used for nothing else"
                 .formatted(clusters, home, Kinds.PROVIDER);
     }
 

@@ -36,9 +36,13 @@ record TenantProvisioning(
         // The Secrets come first, so that they follow a renewal or a rotation even while the spec is refused.
         Optional<String> kubeconfig = tenants.kubeconfig(tenant);
         kubeconfig.ifPresent(secrets()::publish);
-        status.observe(
-                tenants.apply(new TenantManifest(controlPlane.current(), cluster, Optional.of(tenant)).render()));
+        TenantManifest manifest = new TenantManifest(controlPlane.current(), cluster, Optional.of(tenant));
+status.observe(tenants.apply(manifest.render()));
         tenant.servedEndpoint().filter(any -> kubeconfig.isPresent()).ifPresent(this::publish);
+if (manifest.hasOutdatedDataStore()) {
+throw new BlockedException("DataStoreDiffers", "spec.tenant.dataStore.name is ignored, because " + tenant + " uses another datastore",
+"set it to that datastore; to move the tenant, also set moveFrom");
+}
     }
 
     private TenantView create(String name) {
@@ -47,13 +51,15 @@ record TenantProvisioning(
             throw new BlockedException(
                     "TenantMissing",
                     "TenantControlPlane %s/%s does not exist, and is not created again".formatted(tenants.name(), name),
-                    "after clusterctl move, map namespace %s to the under cluster that has the tenant; otherwise restore the tenant, or delete the Cluster"
+                    "after clusterctl move, map namespace %s to the under cluster that has the tenant; otherwise restore the tenant, or delete the Cluster. For a new Cluster, leave out spec.controlPlaneEndpoint and the annotations of another one"
                             .formatted(view.namespace()));
         }
         secrets().requireNoForeign();
         GenericKubernetesResource manifest = new TenantManifest(view, cluster, Optional.empty()).render();
-        controlPlane.addFinalizer();
-        return tenants.apply(manifest);
+        Endpoint.of(cluster.fields()).or(() -> InfrastructureCluster.read(client, cluster).flatMap(InfrastructureCluster::endpoint))
+.ifPresent(endpoint -> endpoint.requireRequestedIn(Fields.of(manifest).object("spec.networkProfile")));
+controlPlane.addFinalizer();
+return tenants.apply(manifest);
     }
 
     private ClusterSecrets secrets() {
@@ -64,7 +70,7 @@ record TenantProvisioning(
         endpoint.requireSameAs(Endpoint.of(cluster.fields()), "Cluster " + cluster.name());
         endpoint.requireSameAs(
                 controlPlane.current().endpoint(), controlPlane.current().toString());
-        new InfrastructureCluster(client, cluster).handOver(endpoint);
+        InfrastructureCluster.read(client, cluster).ifPresent(infrastructure -> infrastructure.handOver(endpoint));
         controlPlane.recordEndpoint(endpoint);
     }
 }

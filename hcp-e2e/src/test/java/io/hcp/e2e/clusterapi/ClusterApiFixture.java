@@ -1,4 +1,5 @@
 package io.hcp.e2e.clusterapi;
+import java.util.function.Consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -54,18 +55,15 @@ abstract class ClusterApiFixture {
         operator.close();
     }
 
-    /** Deletes the Cluster, and returns the names of the objects that are left in the namespace of tenants. */
-    List<String> deleteCluster() {
-        management.show("kubectl delete cluster shop --timeout=10m");
+    /** Deletes the Cluster, and waits until the objects that are left in the namespace of tenants pass a check. */
+void deleteCluster(Consumer<List<String>> check) {
+management.show("kubectl delete cluster shop --timeout=10m");
         assertThat(workers.workers()).isEmpty();
         await().atMost(ManagementCluster.LIMIT)
                 .untilAsserted(() -> assertThat(
                                 management.run(
                                         "kubectl get secrets,hcpcontrolplanes,machines,machinedeployments,workermachines,workerclusters,kubeadmconfigs -o name"))
                         .isEmpty());
-        return management
-                .show("kubectl -n tenants get tcp,deployments,statefulsets,pods,services,secrets,pvc -o name")
-                .lines()
-                .toList();
-    }
+        await().atMost(ManagementCluster.LIMIT).untilAsserted(() -> check.accept(management.run("kubectl -n tenants get tcp,deployments,statefulsets,pods,services,secrets,pvc -o name").lines().toList()));
+}
 }

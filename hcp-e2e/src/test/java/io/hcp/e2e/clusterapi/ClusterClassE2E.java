@@ -59,12 +59,13 @@ class ClusterClassE2E extends ClusterApiFixture {
                         .formatted(EARLIER, VERSION));
 
         set("hcpcontrolplanetemplate/hcp", "/spec/template/spec/tenant/lifecycle", "{\"deletionPolicy\": \"Retain\"}");
-        management.run(
-                "kubectl -n tenants wait tcp --all --for=jsonpath='{.spec.lifecycle.deletionPolicy}'=Retain --timeout=5m");
-        assertThat(deleteCluster())
+        // Cluster API does not watch templates, so a change of the Cluster has to wake it.
+management.run("kubectl annotate cluster/shop example.com/template=edited");
+management.run("kubectl -n tenants wait tcp --all --for=jsonpath='{.spec.lifecycle.deletionPolicy}'=Retain --timeout=5m");
+        deleteCluster(left -> assertThat(left)
                 .anyMatch(name -> name.startsWith("persistentvolumeclaim/"))
                 .anyMatch(name -> name.endsWith("-ca"))
-                .noneMatch(name -> name.startsWith("pod/"));
+                .noneMatch(name -> name.startsWith("pod/")));
         Figure.publish(reporter, "with policy Retain, the volume and the CAs stayed");
     }
 

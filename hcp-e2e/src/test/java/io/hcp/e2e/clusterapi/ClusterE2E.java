@@ -63,7 +63,7 @@ class ClusterE2E extends ClusterApiFixture {
                         .run("kubectl --kubeconfig shop.kubeconfig get nodes -o name")
                         .lines())
                 .hasSize(3);
-        assertThat(deleteCluster()).isEmpty();
+        deleteCluster(left -> assertThat(left).isEmpty());
         Figure.publish(reporter, "a removed Machine was drained, and deleting the Cluster left nothing behind");
     }
 

@@ -96,9 +96,10 @@ final class ProviderCluster implements AutoCloseable {
 
     void issueKubeconfig(String tenant, String authority) {
         terminal.run("""
-        kubectl -n tenants create secret generic %1$s-kubeconfig --dry-run=client -o yaml --from-literal=value="{
-          clusters: [{name: t, cluster: {server: 'https://192.0.2.7:6443', certificate-authority-data: $(printf '%2$s' | base64)}}],
-          contexts: [{name: t, context: {cluster: t}}], current-context: t}" | kubectl apply -f -
+        kubectl -n tenants create secret generic %1$s-kubeconfig --dry-run=client -o yaml --from-literal=value="
+                clusters: [{name: t, cluster: {server: 'https://192.0.2.7:6443', certificate-authority-data: $(printf '%2$s' | base64)}}]
+                contexts: [{name: t, context: {cluster: t}}]
+                current-context: t" | kubectl apply -f -
         """.formatted(tenant, authority));
     }
 
