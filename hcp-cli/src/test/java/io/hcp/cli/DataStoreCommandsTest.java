@@ -3,7 +3,6 @@ package io.hcp.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.core.SnapshotKey;
-import io.hcp.testbed.CommandLine.Result;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
