@@ -1,4 +1,4 @@
-# A Cluster without an infrastructure cluster. The machine template and the KubeadmConfigTemplate must exist.
+# The infrastructure cluster, its machine template and the KubeadmConfigTemplate must exist.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: Cluster
 metadata:
@@ -6,6 +6,7 @@ metadata:
 spec:
   clusterNetwork:
     pods: {cidrBlocks: ["${POD_CIDR:=10.244.0.0/16}"]}
+  infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: "${INFRASTRUCTURE_CLUSTER_KIND}", name: "${CLUSTER_NAME}"}
   controlPlaneRef: {apiGroup: controlplane.cluster.x-k8s.io, kind: HcpControlPlane, name: "${CLUSTER_NAME}"}
 ---
 apiVersion: controlplane.cluster.x-k8s.io/v1alpha1

@@ -18,6 +18,17 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
      * @return whether no watch will report the end of what the control plane waits for
      */
     boolean reconcile(String namespace, String name) {
+        try {
+            return attempt(namespace, name);
+        } catch (KubernetesClientException e) {
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+            return true; // Cluster API or the operator has changed an object meanwhile.
+        }
+    }
+
+    private boolean attempt(String namespace, String name) {
         GenericKubernetesResource stored = client.genericKubernetesResources(Kinds.CONTROL_PLANE)
                 .inNamespace(namespace)
                 .withName(name)
@@ -37,7 +48,7 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
             status.fail(e.reason(), String.valueOf(e.getMessage()));
         } catch (KubernetesClientException e) {
             if (e.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-                return true;
+                throw e;
             }
             status.fail("RequestFailed", Requests.reason(e));
         }
@@ -66,11 +77,11 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
         Optional<ClusterView> user = cluster.filter(
                 found -> found.controlPlane().equals(Optional.of(view.metadata().getName())));
         if (view.isDeleting() && cluster.isPresent() && user.isEmpty()) {
-// The Cluster uses another control plane, which may be a copy with the same tenant.
-controlPlane.removeFinalizer();
-return false;
-}
-if (view.isDeleting() && user.map(ClusterView::isDeleting).orElse(true)) {
+            // The Cluster uses another control plane, which may be a copy with the same tenant.
+            controlPlane.removeFinalizer();
+            return false;
+        }
+        if (view.isDeleting() && user.map(ClusterView::isDeleting).orElse(true)) {
             return !new TenantDeletion(client, namespaces, controlPlane, status).advance();
         }
         status.set(

@@ -37,13 +37,16 @@ record Endpoint(String host, int port) {
         }
     }
 
-/** Throws unless a new tenant with this network profile will serve at this endpoint. Its address cannot change later. */
-void requireRequestedIn(Fields network) {
-if (!network.text("hostname").or(() -> network.text("address")).equals(Optional.of(host)) || !network.number("port").equals(Optional.of(port))) {
-throw new BlockedException("EndpointMismatch", "the Cluster or its infrastructure already has endpoint " + this,
-"set address or hostname, and port, in spec.tenant.networkProfile to that endpoint");
-}
-}
+    /** Throws unless a new tenant with this network profile will serve at this endpoint. Its address cannot change later. */
+    void requireRequestedIn(Fields network) {
+        if (!network.text("hostname").or(() -> network.text("address")).equals(Optional.of(host))
+                || !network.number("port").equals(Optional.of(port))) {
+            throw new BlockedException(
+                    "EndpointMismatch",
+                    "the Cluster or its infrastructure already has endpoint " + this,
+                    "set address or hostname, and port, in spec.tenant.networkProfile to that endpoint");
+        }
+    }
 
     @Override
     public String toString() {

@@ -65,12 +65,12 @@ record Fields(Map<String, Object> values) {
         return new Fields(copy);
     }
 
-/** Returns a copy without a top-level field. */
-Fields without(String name) {
-Map<String, Object> copy = new LinkedHashMap<>(values);
-copy.remove(name);
-return new Fields(copy);
-}
+    /** Returns a copy without a top-level field. */
+    Fields without(String name) {
+        Map<String, Object> copy = new LinkedHashMap<>(values);
+        copy.remove(name);
+        return new Fields(copy);
+    }
 
     /** Like {@link #with}. An empty value changes nothing. */
     Fields withIfPresent(String path, Optional<?> value) {

@@ -1,14 +1,14 @@
 package io.hcp.clusterapi;
-import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
-import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.EditReplacePatchable;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Status;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.EditReplacePatchable;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.net.HttpURLConnection;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 final class Requests {
     private static final KubernetesSerialization JSON = new KubernetesSerialization();
 
-private Requests() {}
+    private Requests() {}
 
     /** Applies an object server-side, and takes over fields that others have changed. */
     @CanIgnoreReturnValue
@@ -45,8 +45,8 @@ private Requests() {}
         }
     }
 
-@CanIgnoreReturnValue
-static GenericKubernetesResource merge(EditReplacePatchable<GenericKubernetesResource> resource, Fields patch) {
-return resource.patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(patch.values()));
-}
+    @CanIgnoreReturnValue
+    static GenericKubernetesResource merge(EditReplacePatchable<GenericKubernetesResource> resource, Fields patch) {
+        return resource.patch(PatchContext.of(PatchType.JSON_MERGE), JSON.asJson(patch.values()));
+    }
 }

@@ -36,17 +36,19 @@ record TenantDeletion(
                 .filter(tenant -> tenant.belongsTo(view))
                 .map(tenant -> {
                     status.observe(tenant);
-TenantView current = policy().values().isEmpty() ? tenant : tenants.setLifecycle(tenant, policy());
-if (!current.isDeleting()) {
-tenants.delete(current);
-}
+                    TenantView current = policy().values().isEmpty() ? tenant : tenants.setLifecycle(tenant, policy());
+                    if (!current.isDeleting()) {
+                        tenants.delete(current);
+                    }
                     return "waiting for the deletion of " + tenant;
                 });
     }
 
-/** Returns the deletion policy of the control plane. The tenant may not have it yet, and it may change during the deletion. */
-private Fields policy() {
-Fields lifecycle = controlPlane.current().fields().object("spec.tenant.lifecycle");
-return Fields.EMPTY.withIfPresent("deletionPolicy", lifecycle.value("deletionPolicy")).withIfPresent("snapshotRecipient", lifecycle.value("snapshotRecipient"));
-}
+    /** Returns the deletion policy of the control plane. The tenant may not have it yet, and it may change during the deletion. */
+    private Fields policy() {
+        Fields lifecycle = controlPlane.current().fields().object("spec.tenant.lifecycle");
+        return Fields.EMPTY
+                .withIfPresent("deletionPolicy", lifecycle.value("deletionPolicy"))
+                .withIfPresent("snapshotRecipient", lifecycle.value("snapshotRecipient"));
+    }
 }

@@ -77,20 +77,28 @@ record TenantManifest(ControlPlaneView controlPlane, ClusterView cluster, Option
         return tenant;
     }
 
-/** Returns whether the control plane names another datastore than the tenant without asking for a move, as after a drain. */
-boolean hasOutdatedDataStore() {
-Fields written = controlPlane.fields().object("spec.tenant.dataStore");
-return written.text("name").isPresent() && written.text("moveFrom").isEmpty()
-&& existing.filter(tenant -> !tenant.fields().text("spec.dataStore.name").equals(written.text("name"))).isPresent();
-}
+    /** Returns whether the control plane names another datastore than the tenant without asking for a move, as after a drain. */
+    boolean hasOutdatedDataStore() {
+        Fields written = controlPlane.fields().object("spec.tenant.dataStore");
+        return written.text("name").isPresent()
+                && written.text("moveFrom").isEmpty()
+                && existing.filter(tenant ->
+                                !tenant.fields().text("spec.dataStore.name").equals(written.text("name")))
+                        .isPresent();
+    }
 
-private Fields withDataStore(Fields written) {
-if (!hasOutdatedDataStore()) {
-return written;
-}
-Optional<String> current = existing.flatMap(tenant -> tenant.fields().text("spec.dataStore.name"));
-return written.with("dataStore", written.object("dataStore").without("name").withIfPresent("name", current).values());
-}
+    private Fields withDataStore(Fields written) {
+        if (!hasOutdatedDataStore()) {
+            return written;
+        }
+        Optional<String> current = existing.flatMap(tenant -> tenant.fields().text("spec.dataStore.name"));
+        return written.with(
+                "dataStore",
+                written.object("dataStore")
+                        .without("name")
+                        .withIfPresent("name", current)
+                        .values());
+    }
 
     /** The Cluster's network counts only at creation: a later change of it must not block scaling and upgrades. */
     private Fields withNetwork(Fields written) {

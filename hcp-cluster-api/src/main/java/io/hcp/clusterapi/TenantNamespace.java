@@ -1,5 +1,4 @@
 package io.hcp.clusterapi;
-import java.util.function.Supplier;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
@@ -10,6 +9,7 @@ import io.fabric8.kubernetes.client.dsl.Resource;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A namespace of an under cluster, in which the provider keeps the tenants of one namespace of Clusters. */
 record TenantNamespace(KubernetesClient client, String name) {
@@ -29,27 +29,30 @@ record TenantNamespace(KubernetesClient client, String name) {
     }
 
     TenantView apply(GenericKubernetesResource manifest) {
-return write(() -> Requests.apply(tenants().resource(manifest)));
-}
+        return write(() -> Requests.apply(tenants().resource(manifest)));
+    }
 
-/** Changes only these fields of {@code spec.lifecycle}, so that no other problem of the spec can keep them back. */
-TenantView setLifecycle(TenantView tenant, Fields lifecycle) {
-Fields patch = Fields.EMPTY.with("spec.lifecycle", lifecycle.values()).with("metadata.uid", tenant.resource().getMetadata().getUid());
-return write(() -> Requests.merge(tenants().withName(tenant.name()), patch));
-}
+    /** Changes only these fields of {@code spec.lifecycle}, so that no other problem of the spec can keep them back. */
+    TenantView setLifecycle(TenantView tenant, Fields lifecycle) {
+        Fields patch = Fields.EMPTY
+                .with("spec.lifecycle", lifecycle.values())
+                .with("metadata.uid", tenant.resource().getMetadata().getUid());
+        return write(() -> Requests.merge(tenants().withName(tenant.name()), patch));
+    }
 
-private static TenantView write(Supplier<GenericKubernetesResource> request) {
-try {
-return new TenantView(request.get());
-} catch (KubernetesClientException e) {
-if (e.getCode() == UNPROCESSABLE) {
-throw new BlockedException("SpecRefused", Requests.reason(e), "correct version, replicas or tenant in the spec");
-}
-throw e;
-}
-}
+    private static TenantView write(Supplier<GenericKubernetesResource> request) {
+        try {
+            return new TenantView(request.get());
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == UNPROCESSABLE) {
+                throw new BlockedException(
+                        "SpecRefused", Requests.reason(e), "correct version, replicas or tenant in the spec");
+            }
+            throw e;
+        }
+    }
 
-/** Deletes the tenant unless it has changed since it was read. Its operator then follows its deletion policy. */
+    /** Deletes the tenant unless it has changed since it was read. Its operator then follows its deletion policy. */
     void delete(TenantView tenant) {
         tenants()
                 .withName(tenant.name())

@@ -1,7 +1,6 @@
 package io.hcp.clusterapi;
-import java.util.Collections;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.Config;
@@ -11,6 +10,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -69,19 +69,31 @@ final class TenantNamespaces implements AutoCloseable {
     }
 
     private Matcher target(String clusters) {
-Map<String, String> mapping = Optional.ofNullable(client.configMaps().inNamespace(home).withName(Kinds.PROVIDER).get()).map(ConfigMap::getData).orElse(Map.of());
-String target = mapping.getOrDefault(clusters, "");
-Matcher parts = TARGET.matcher(target);
-if (!parts.matches()) {
-throw new BlockedException("NamespaceNotMapped", "namespace " + clusters + " is not mapped to a namespace of tenants", remedy(clusters));
-}
-if (target.equals(home) || mapping.containsKey(target) || Collections.frequency(mapping.values(), target) > 1) {
-throw new BlockedException("NamespaceShared", "namespace %s is mapped to %s, which has another use and would expose keys".formatted(clusters, target), remedy(clusters));
-}
-return parts;
-}
+        Map<String, String> mapping = Optional.ofNullable(client.configMaps()
+                        .inNamespace(home)
+                        .withName(Kinds.PROVIDER)
+                        .get())
+                .map(ConfigMap::getData)
+                .orElse(Map.of());
+        String target = mapping.getOrDefault(clusters, "");
+        Matcher parts = TARGET.matcher(target);
+        if (!parts.matches()) {
+            throw new BlockedException(
+                    "NamespaceNotMapped",
+                    "namespace " + clusters + " is not mapped to a namespace of tenants",
+                    remedy(clusters));
+        }
+        if (target.equals(home) || mapping.containsKey(target) || Collections.frequency(mapping.values(), target) > 1) {
+            throw new BlockedException(
+                    "NamespaceShared",
+                    "namespace %s is mapped to %s, which has another use and would expose keys"
+                            .formatted(clusters, target),
+                    remedy(clusters));
+        }
+        return parts;
+    }
 
-private String remedy(String clusters) {
+    private String remedy(String clusters) {
         return "ask an administrator to set key %s of ConfigMap %s/%s to a namespace that is used for nothing else"
                 .formatted(clusters, home, Kinds.PROVIDER);
     }

@@ -37,12 +37,14 @@ record TenantProvisioning(
         Optional<String> kubeconfig = tenants.kubeconfig(tenant);
         kubeconfig.ifPresent(secrets()::publish);
         TenantManifest manifest = new TenantManifest(controlPlane.current(), cluster, Optional.of(tenant));
-status.observe(tenants.apply(manifest.render()));
+        status.observe(tenants.apply(manifest.render()));
         tenant.servedEndpoint().filter(any -> kubeconfig.isPresent()).ifPresent(this::publish);
-if (manifest.hasOutdatedDataStore()) {
-throw new BlockedException("DataStoreDiffers", "spec.tenant.dataStore.name is ignored, because " + tenant + " uses another datastore",
-"set it to that datastore; to move the tenant, also set moveFrom");
-}
+        if (manifest.hasOutdatedDataStore()) {
+            throw new BlockedException(
+                    "DataStoreDiffers",
+                    "spec.tenant.dataStore.name is ignored, because " + tenant + " uses another datastore",
+                    "set it to that datastore; to move the tenant, also set moveFrom");
+        }
     }
 
     private TenantView create(String name) {
@@ -56,10 +58,12 @@ throw new BlockedException("DataStoreDiffers", "spec.tenant.dataStore.name is ig
         }
         secrets().requireNoForeign();
         GenericKubernetesResource manifest = new TenantManifest(view, cluster, Optional.empty()).render();
-        Endpoint.of(cluster.fields()).or(() -> InfrastructureCluster.read(client, cluster).flatMap(InfrastructureCluster::endpoint))
-.ifPresent(endpoint -> endpoint.requireRequestedIn(Fields.of(manifest).object("spec.networkProfile")));
-controlPlane.addFinalizer();
-return tenants.apply(manifest);
+        Endpoint.of(cluster.fields())
+                .or(() -> InfrastructureCluster.read(client, cluster).flatMap(InfrastructureCluster::endpoint))
+                .ifPresent(endpoint ->
+                        endpoint.requireRequestedIn(Fields.of(manifest).object("spec.networkProfile")));
+        controlPlane.addFinalizer();
+        return tenants.apply(manifest);
     }
 
     private ClusterSecrets secrets() {

@@ -81,10 +81,12 @@ class TenantManifestTest {
                 .isNotEqualTo(TenantManifest.name("other", cluster));
     }
 
-@Test
-void render_tenantHasLeftTheDataStore_doesNotMoveItBack() {
-GenericKubernetesResource tenant = render("spec: {version: v1.36.3, tenant: {dataStore: {name: old}}}", Optional.of(Samples.tenant("spec: {dataStore: {name: new, moveFrom: old}}")));
+    @Test
+    void render_tenantHasLeftTheDataStore_doesNotMoveItBack() {
+        GenericKubernetesResource tenant = render(
+                "spec: {version: v1.36.3, tenant: {dataStore: {name: old}}}",
+                Optional.of(Samples.tenant("spec: {dataStore: {name: new, moveFrom: old}}")));
 
-assertThat(Fields.of(tenant).text("spec.dataStore.name")).contains("new");
-}
+        assertThat(Fields.of(tenant).text("spec.dataStore.name")).contains("new");
+    }
 }

@@ -1,5 +1,4 @@
 package io.hcp.e2e.clusterapi;
-import java.util.function.Consumer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +10,7 @@ import io.hcp.testbed.under.UnderCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,14 +56,18 @@ abstract class ClusterApiFixture {
     }
 
     /** Deletes the Cluster, and waits until the objects that are left in the namespace of tenants pass a check. */
-void deleteCluster(Consumer<List<String>> check) {
-management.show("kubectl delete cluster shop --timeout=10m");
+    void deleteCluster(Consumer<List<String>> check) {
+        management.show("kubectl delete cluster shop --timeout=10m");
         assertThat(workers.workers()).isEmpty();
         await().atMost(ManagementCluster.LIMIT)
                 .untilAsserted(() -> assertThat(
                                 management.run(
                                         "kubectl get secrets,hcpcontrolplanes,machines,machinedeployments,workermachines,workerclusters,kubeadmconfigs -o name"))
                         .isEmpty());
-        await().atMost(ManagementCluster.LIMIT).untilAsserted(() -> check.accept(management.run("kubectl -n tenants get tcp,deployments,statefulsets,pods,services,secrets,pvc -o name").lines().toList()));
-}
+        await().atMost(ManagementCluster.LIMIT)
+                .untilAsserted(() -> check.accept(management
+                        .run("kubectl -n tenants get tcp,deployments,statefulsets,pods,services,secrets,pvc -o name")
+                        .lines()
+                        .toList()));
+    }
 }

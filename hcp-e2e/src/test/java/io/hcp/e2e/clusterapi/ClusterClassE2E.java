@@ -38,7 +38,7 @@ class ClusterClassE2E extends ClusterApiFixture {
 
     @Test
     void topology_scaledUpgradedAndRepaired_reachesItsSpec(TestReporter reporter) {
-        management.apply(EARLIER, 1, "clusterclass-hcp.yaml", "cluster-template-topology.yaml");
+        management.apply(EARLIER, 1, "", "clusterclass-hcp.yaml", "cluster-template-topology.yaml");
         management.awaitMachines(1, EARLIER);
 
         set("cluster/shop", "/spec/topology/workers/machineDeployments/0/replicas", "2");
@@ -60,8 +60,9 @@ class ClusterClassE2E extends ClusterApiFixture {
 
         set("hcpcontrolplanetemplate/hcp", "/spec/template/spec/tenant/lifecycle", "{\"deletionPolicy\": \"Retain\"}");
         // Cluster API does not watch templates, so a change of the Cluster has to wake it.
-management.run("kubectl annotate cluster/shop example.com/template=edited");
-management.run("kubectl -n tenants wait tcp --all --for=jsonpath='{.spec.lifecycle.deletionPolicy}'=Retain --timeout=5m");
+        management.run("kubectl annotate cluster/shop example.com/template=edited");
+        management.run(
+                "kubectl -n tenants wait tcp --all --for=jsonpath='{.spec.lifecycle.deletionPolicy}'=Retain --timeout=5m");
         deleteCluster(left -> assertThat(left)
                 .anyMatch(name -> name.startsWith("persistentvolumeclaim/"))
                 .anyMatch(name -> name.endsWith("-ca"))

@@ -45,7 +45,11 @@ class ClusterE2E extends ClusterApiFixture {
     @Test
     void cluster_createdRotatedMovedAndDeleted_keepsServing(TestReporter reporter) throws IOException {
         long begun = System.nanoTime();
-        management.apply(VERSION, 2, "cluster-template.yaml");
+        management.apply(
+                VERSION,
+                2,
+                "{apiVersion: infrastructure.cluster.x-k8s.io/v1alpha1, kind: WorkerCluster, metadata: {name: shop}}",
+                "cluster-template.yaml");
         management.awaitMachines(2, VERSION);
         long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
         assertWorkloadsWork();

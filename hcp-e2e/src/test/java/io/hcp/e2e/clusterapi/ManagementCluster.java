@@ -103,8 +103,8 @@ final class ManagementCluster implements AutoCloseable {
         return output;
     }
 
-    /** Applies the templates of the test cluster's workers, and files of the provider's repository, with one command. */
-    void apply(String version, int workers, String... files) {
+    /** Applies the templates of the test cluster's workers, {@code more} objects, and files of the provider's repository, with one command. */
+    void apply(String version, int workers, String more, String... files) {
         Map.of(
                         "CLUSTER_NAME",
                         "shop",
@@ -126,7 +126,8 @@ final class ManagementCluster implements AutoCloseable {
                         "WorkerMachineTemplate")
                 .forEach(terminal::export);
         Stream.of("CLUSTER", "MACHINE", "KUBEADM").forEach(kind -> terminal.export(kind + "_TEMPLATE_NAME", "workers"));
-        terminal.export("TEMPLATES", TEMPLATES);
+        terminal.export("INFRASTRUCTURE_CLUSTER_KIND", "WorkerCluster");
+        terminal.export("TEMPLATES", TEMPLATES + "---\n" + more);
         show(
                 "{ echo \"$TEMPLATES\"; for file in %s; do echo ---; clusterctl generate yaml --from \"$SOURCE/../hcp-cluster-api/provider/$file\"; done; } | kubectl apply -f -"
                         .formatted(String.join(" ", files)));
@@ -154,6 +155,7 @@ final class ManagementCluster implements AutoCloseable {
                     .untilAsserted(() -> assertThat(run(nodes).lines())
                             .hasSize(count)
                             .allMatch(line -> line.matches("True +v" + version)));
+            run("kubectl wait cluster/shop --for=condition=Available --timeout=5m");
         } finally {
             show("kubectl get machines; clusterctl describe cluster shop --color=false");
         }

@@ -1,6 +1,4 @@
 package io.hcp.testbed.operator;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guards of the Cluster API provider. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -131,47 +131,49 @@ class ClusterApiProviderIT {
 
     @Test
     void cluster_withAnEndpoint_getsATenantOnlyAtThatEndpoint() {
-cluster.apply(ProviderCluster.manifest("fixed", "controlPlaneEndpoint: {host: 192.0.2.8, port: 6443}"));
-cluster.awaitReason("fixed", "Reconciled", "EndpointMismatch");
-assertThat(cluster.read("hcpcontrolplane/fixed", ".status.tenant")).isEmpty();
+        cluster.apply(ProviderCluster.manifest("fixed", "controlPlaneEndpoint: {host: 192.0.2.8, port: 6443}"));
+        cluster.awaitReason("fixed", "Reconciled", "EndpointMismatch");
+        assertThat(cluster.read("hcpcontrolplane/fixed", ".status.tenant")).isEmpty();
 
-setTenant("fixed", "{\"networkProfile\": {\"address\": \"192.0.2.8\", \"port\": 6443}}");
+        setTenant("fixed", "{\"networkProfile\": {\"address\": \"192.0.2.8\", \"port\": 6443}}");
 
-cluster.awaitReason("fixed", "Reconciled", "WaitingForOperator");
-}
+        cluster.awaitReason("fixed", "Reconciled", "WaitingForOperator");
+    }
 
-private void setTenant(String controlPlane, String json) {
-run("kubectl patch hcpcontrolplane/%s --type=merge -p '{\"spec\": {\"tenant\": %s}}'".formatted(controlPlane, json));
-}
+    private void setTenant(String controlPlane, String json) {
+        run("kubectl patch hcpcontrolplane/%s --type=merge -p '{\"spec\": {\"tenant\": %s}}'"
+                .formatted(controlPlane, json));
+    }
 
-@Test
-@Tag("data-safety")
-void cluster_deletedWhileItsSpecIsRefused_stillUsesItsLatestPolicy() {
-String tenant = cluster.create("kept", "");
-cluster.await("hcpcontrolplane/kept", INITIALIZED, "true");
-run("kubectl patch " + tenant + " --type=merge -p '{\"metadata\": {\"finalizers\": [\"hcp.io/tenant\"]}}'");
-setTenant("kept", "{\"networkProfile\": {\"port\": 1}, \"lifecycle\": {\"deletionPolicy\": \"Retain\"}}");
-cluster.awaitReason("kept", "Reconciled", "EndpointImmutable");
+    @Test
+    @Tag("data-safety")
+    void cluster_deletedWhileItsSpecIsRefused_stillUsesItsLatestPolicy() {
+        String tenant = cluster.create("kept", "");
+        cluster.await("hcpcontrolplane/kept", INITIALIZED, "true");
+        run("kubectl patch " + tenant + " --type=merge -p '{\"metadata\": {\"finalizers\": [\"hcp.io/tenant\"]}}'");
+        setTenant("kept", "{\"networkProfile\": {\"port\": 1}, \"lifecycle\": {\"deletionPolicy\": \"Retain\"}}");
+        cluster.awaitReason("kept", "Reconciled", "EndpointImmutable");
 
-run("kubectl delete cluster/kept hcpcontrolplane/kept --wait=false; kubectl wait " + tenant + " --for=jsonpath='{.metadata.deletionTimestamp}' --timeout=3m");
+        run("kubectl delete cluster/kept hcpcontrolplane/kept --wait=false; kubectl wait " + tenant
+                + " --for=jsonpath='{.metadata.deletionTimestamp}' --timeout=3m");
 
-assertThat(cluster.read(tenant, ".spec.lifecycle.deletionPolicy")).isEqualTo("Retain");
-}
+        assertThat(cluster.read(tenant, ".spec.lifecycle.deletionPolicy")).isEqualTo("Retain");
+    }
 
-@Test
-@Tag("data-safety")
-void controlPlane_copyIsDeleted_keepsTheTenant() {
-String tenant = cluster.create("original", "");
+    @Test
+    @Tag("data-safety")
+    void controlPlane_copyIsDeleted_keepsTheTenant() {
+        String tenant = cluster.create("original", "");
 
-run("""
+        run("""
         kubectl get hcpcontrolplane/original -o yaml | sed '/^  uid:/d; /^  resourceVersion:/d; s/^  name: original/  name: copy/' | kubectl create -f -
         kubectl delete hcpcontrolplane/copy --timeout=3m
         """);
 
-assertThat(cluster.read(tenant, ".metadata.deletionTimestamp")).isEmpty();
-}
+        assertThat(cluster.read(tenant, ".metadata.deletionTimestamp")).isEmpty();
+    }
 
-@Test
+    @Test
     @Tag("remedy")
     void secret_ofTheUserHasTheCasName_isKeptAndBlocksTheCreation() {
         run("kubectl create secret generic own-ca --from-literal=tls.key=mine");
@@ -193,11 +195,12 @@ assertThat(cluster.read(tenant, ".metadata.deletionTimestamp")).isEmpty();
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"b=c", "c=b"})
-void chart_namespaceOfTenantsWithAnotherUse_isRefused(String second) {
+    @ValueSource(strings = {"b=c", "c=b"})
+    void chart_namespaceOfTenantsWithAnotherUse_isRefused(String second) {
         assertThat(cluster.terminal()
                         .attempt(
-                                "helm template hcp-operator/chart --set image=$IMAGE,clusterApi.enabled=true,clusterApi.namespaces.a=b,clusterApi.namespaces." + second)
+                                "helm template hcp-operator/chart --set image=$IMAGE,clusterApi.enabled=true,clusterApi.namespaces.a=b,clusterApi.namespaces."
+                                        + second)
                         .output())
                 .contains("is mapped to b, which would expose keys");
     }
