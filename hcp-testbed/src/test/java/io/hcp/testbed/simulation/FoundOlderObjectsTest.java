@@ -180,4 +180,14 @@ class FoundOlderObjectsTest {
         assertThat(result.violation()).isEmpty();
         assertThat(result.story()).anyMatch(line -> line.contains("remedy: create the tenant again in store"));
     }
+
+    @Test
+    void switchToKms_bothCopiesOfTheConfigAreLostInTheFirstRollout_keepsTheOldKeyForWrites() {
+        Simulation.Result result = Simulation.run(
+                History.parse(
+                        "3006070,THREE_MEMBERS,DELETE,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_DELETE_OBJECT:9794:0,ROTATE:3133:180000,TENANT_FROM_BACKUP:6210:0,FAULT:3244:3000,KUBECTL_DELETE_OBJECT:5128:20000,KUBECTL_EDIT_OBJECT:9156:0,CHANGE_FEATURE:9717:0,KUBECTL_DELETE_OBJECT:2964:0,RECONCILE:6889:1000,RESTART_CONTAINER:4549:8000,NODE_FAULT:1610:60000,APPLY:9264:3000,NODE_FAULT:7498:60000,CANCEL:9214:0,NODE_FAULT:5619:300,KUBECTL_EDIT_OBJECT:6538:300,KUBECTL_DELETE_CLAIM:1908:300,MOVE:4929:0,FAULT:7643:60000,RESTORE:4591:1000,MOVE:8531:60000,APPLY:261:20000,FAULT:9932:0,MOVE:6328:0,RESTORE:1529:0,KUBECTL_CREDENTIAL:175:0"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.story()).anyMatch(line -> line.contains("KUBECTL_EDIT_OBJECT Secret acme-apiserver"));
+    }
 }

@@ -48,6 +48,15 @@ public record EncryptionState(List<String> keys, List<String> resources) {
                         + keys.stream().mapToInt(EncryptionState::number).max().orElse(1));
     }
 
+    /** Returns the provider of the first stored key. */
+    public Optional<EncryptionProvider> firstProvider() {
+        return storedKeys().stream()
+                .limit(1)
+                .flatMap(key -> Stream.of(EncryptionProvider.values())
+                        .filter(known -> known.toString().equals(provider(key))))
+                .findFirst();
+    }
+
     static String provider(String key) {
         return key.substring(0, Math.max(0, key.lastIndexOf('-')));
     }

@@ -7,6 +7,7 @@ import io.hcp.core.internal.blueprint.EncryptedResource;
 import io.hcp.core.internal.blueprint.EncryptionFile;
 import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
@@ -19,6 +20,12 @@ import java.util.stream.Stream;
  * rollout is next.
  */
 public final class KeyRollout {
+    /**
+     * The annotation on replicas that encrypt with KMS. If a tenant uses KMS but its replicas lack this annotation, an
+     * earlier release of this library started them, and they may be writing plaintext.
+     */
+    public static final String KMS_ANNOTATION = "hcp.io/encryption";
+
     private KeyRollout() {}
 
     /**
@@ -50,17 +57,42 @@ public final class KeyRollout {
             isLostOrOlder |= !encryptsAll(config.flatMap(EncryptionFile::writing), begun);
             now = (isLostOrOlder ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
-            return Optional.empty(); // The config is damaged, so replicas still run with the earlier one.
+            return towards(desired, inferred(live.get(), keys, begun).or(() -> next));
         }
         // Without a data record, any of the resources may be encrypted already.
         if (isLostOrOlder
                 && (secrets.latestEncryptionConfig().isEmpty()
                         || !canStandIn(now, record.isPresent() ? begun : resources, keys))) {
-            return Optional.empty();
+            return towards(desired, inferred(live.get(), keys, begun).or(() -> next));
         }
-        return EncryptionFile.isSame(now, next)
+        return towards(desired, now);
+    }
+
+    private static Optional<TenantControlPlane> towards(TenantControlPlane desired, Optional<EncryptionAtRest> now) {
+        return EncryptionFile.isSame(now, desired.kubernetes().encryptionAtRest())
                 ? Optional.empty()
                 : Optional.of(desired.withKubernetes(kubernetes -> kubernetes.encryptionAtRest(now)));
+    }
+
+    /**
+     * Returns settings that all replicas can decrypt, for a template whose config is lost or damaged. Keys reach the
+     * replicas in the order of their list, so all of them have the first one. Returns empty if nothing is known to be
+     * encrypted: a guess must never turn encryption off.
+     */
+    private static Optional<EncryptionAtRest> inferred(PodView live, EncryptionState keys, List<String> begun) {
+        // Templates of earlier render revisions can write with KMS without saying so.
+        if (begun.isEmpty() || StartupFiles.mountedBy(live).isEmpty()) {
+            return Optional.empty();
+        }
+        EncryptionAtRest.Builder writer = EncryptionAtRest.builder().resources(begun);
+        return writesWithKms(live)
+                ? Optional.of(writer.kms(true).build())
+                : keys.firstProvider().map(provider -> writer.provider(provider).build());
+    }
+
+    /** Whether the replicas of a pod template are known to encrypt with KMS. */
+    public static boolean writesWithKms(PodView template) {
+        return template.object().annotation(KMS_ANNOTATION).isPresent();
     }
 
     /**

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.state;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.pki.KeyRollout;
 import io.hcp.core.internal.cluster.pki.KeyStages;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
@@ -21,12 +22,6 @@ public final class KeyAnnotations {
     private static final String TUNNEL = "hcp.io/tunnel-certificate";
     private static final String GENERATIONS = "hcp.io/generations";
 
-    /**
-     * The annotation on replicas that encrypt with KMS. If a tenant uses KMS but its replicas lack this annotation, an
-     * earlier release of this library started them, and they may be writing plaintext.
-     */
-    private static final String ENCRYPTION = "hcp.io/encryption";
-
     private KeyAnnotations() {}
 
     /** Adds the annotations. A tenant gets none unless it uses Konnectivity or KMS, or has rotated its keys. */
@@ -43,7 +38,7 @@ public final class KeyAnnotations {
         ClusterObject mounting = all.map(stages -> StartupFiles.withRotatedKeys(desired.deployment(), stages))
                 .orElseGet(desired::deployment);
         ClusterObject deployment = with(with(mounting, TUNNEL, tunnel), GENERATIONS, all);
-        return desired.withDeployment(with(deployment, ENCRYPTION, kms))
+        return desired.withDeployment(with(deployment, KeyRollout.KMS_ANNOTATION, kms))
                 .withStatefulSet(set -> with(set, GENERATIONS, trusted));
     }
 
@@ -55,7 +50,7 @@ public final class KeyAnnotations {
     }
     /** Whether the replicas of a Deployment are known to encrypt with KMS. */
     public static boolean hasKms(DeploymentView deployment) {
-        return deployment.template().object().annotation(ENCRYPTION).isPresent();
+        return KeyRollout.writesWithKms(deployment.template());
     }
 
     private static ClusterObject with(ClusterObject workload, String annotation, Optional<String> value) {
