@@ -51,7 +51,11 @@ record Administrator(UnderWorld world) {
         Optional<String> source = tenant.dataStore().moveFrom();
         Optional<String> reported = old.text("status", DataLocation.STATUS_FIELD);
         String location = reported.or(() -> DataLocation.source(old)).orElse(DataLocation.desired(old));
-        return (Stores.of(tenant).equals(DataLocation.desired(old)) && source.equals(DataLocation.source(old)))
+        boolean neverStarted = old.text("status", "phase").equals(Optional.of("Blocked"))
+                && old.text("status", "record").isEmpty()
+                && old.text("status", "endpoint").isEmpty();
+        return neverStarted
+                || (Stores.of(tenant).equals(DataLocation.desired(old)) && source.equals(DataLocation.source(old)))
                 || source.equals(Optional.of(location))
                 || (Stores.of(tenant).equals(location) && (source.isEmpty() || reported.isPresent()));
     }

@@ -190,4 +190,15 @@ class FoundOlderObjectsTest {
         assertThat(result.violation()).isEmpty();
         assertThat(result.story()).anyMatch(line -> line.contains("KUBECTL_EDIT_OBJECT Secret acme-apiserver"));
     }
+
+    @Test
+    @Tag("remedy")
+    void newTenant_invalidAndWithALeftoverSource_canChangeItsDataStore() {
+        Simulation.Result result = Simulation.run(
+                History.parse(
+                        "3007008,THREE_MEMBERS,DELETE,REPLACE_SIGNER:9433:0,KUBECTL_DELETE_CLAIM:6796:1000,KUBECTL_DELETE_TENANT:213:1000,FAULT:9881:8000,CHANGE_FEATURE:9223:60000,CHANGE_FEATURE:2916:0,KUBECTL_EDIT_OBJECT:2591:20000,KUBECTL_DELETE_CLAIM:4253:0,FAULT:3172:8000,CANCEL:5257:0,LOSE_IMAGES:6:300,RECONCILE:5375:300,OLDER_OBJECT:3542:3000,CHANGE_FEATURE:2509:0,OLDER_OBJECT:7506:1000,FAULT:1662:3000,ENTER_MANAGED_ETCD:2661:48000,ENTER_MANAGED_ETCD:9293:3000,MANAGED_ETCD_FAULT:8061:60000,KUBECTL_DELETE_TENANT:8814:60000,MANAGED_ETCD_FAULT:3047:8000,KUBECTL_INVALID_EDIT:4208:60000,MANAGED_ETCD_FAULT:5108:300,MOVE:2466:3000,MANAGED_ETCD_FAULT:263:60000,CHANGE_FEATURE:9517:300"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.story()).anyMatch(line -> line.contains("KUBECTL_INVALID_EDIT"));
+    }
 }

@@ -58,7 +58,7 @@ final class TransitionRules {
 
     /**
      * Adds the rule that the spec always names the datastore that has the data. Until the status names that datastore,
-     * no move has begun.
+     * no move has begun. A tenant whose first spec was refused has no data, so the library alone decides about it.
      */
     private static Schema move(Schema tenant) {
         String name = ".spec.?dataStore.?name.orValue('" + DEDICATED_ETCD + "')";
@@ -67,7 +67,8 @@ final class TransitionRules {
         // "a in [b]" stands for "a == b", whose cost the API server cannot estimate for two results of orValue.
         return tenant.rule(
                 ("(self%1$s in [oldSelf%1$s] && self%2$s.orValue('') in [oldSelf%2$s.orValue('')]) || self%2$s.orValue('') in [%3$s]"
-                                + " || (self%1$s in [%3$s] && (!self%2$s.hasValue() || oldSelf.?status.?dataStore.hasValue()))")
+                                + " || (self%1$s in [%3$s] && (!self%2$s.hasValue() || oldSelf.?status.?dataStore.hasValue()))"
+                                + " || (oldSelf.?status.?phase.orValue('') == 'Blocked' && !has(oldSelf.status.record) && !has(oldSelf.status.endpoint))")
                         .formatted(name, source, location),
                 "dataStore.name is immutable unless dataStore.moveFrom names the datastore that has the tenant's data, or DedicatedEtcd; remove moveFrom only after the move");
     }

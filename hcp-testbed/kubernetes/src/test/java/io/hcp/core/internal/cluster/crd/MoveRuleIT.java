@@ -55,7 +55,8 @@ class MoveRuleIT {
                 "second move with the old source, b, a, b, c, a, false",
                 "move back, b, a, b, a, b, true",
                 "Git after an older copy, a, -, b, b, a, true",
-                "unchanged, b, a, b, b, a, true"
+                "unchanged, b, a, b, b, a, true",
+                "refused at its creation, b, a, Blocked, b, -, true"
             })
     void update_ofTheDatastore_mustNameWhereTheDataIs(
             String title,
@@ -75,7 +76,7 @@ class MoveRuleIT {
         tenant.setAdditionalProperty("spec", spec(name, source));
         GenericKubernetesResource stored = client.resource(tenant).create();
         if (status != null) {
-            stored.setAdditionalProperty("status", Map.of("dataStore", status));
+            stored.setAdditionalProperty("status", Map.of(status.equals("Blocked") ? "phase" : "dataStore", status));
             stored = client.resource(stored).updateStatus();
         }
         stored.setAdditionalProperty("spec", spec(newName, newSource));
