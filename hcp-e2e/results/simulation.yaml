@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "e1cae3b8"
-inputs: "9ed17cbdfb190cfc"
-date: "2026-12-30"
+commit: "f77dc30b"
+inputs: "638c5c8a18d53a00"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 485
+seconds: 903
 figures:
-- "113 random histories ran in 8 minutes, and violated 0 invariants"
+- "452 random histories ran in 15 minutes, and violated 0 invariants"
 problems: []
