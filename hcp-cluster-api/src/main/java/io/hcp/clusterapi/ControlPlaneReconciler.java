@@ -40,7 +40,7 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
         StatusBuilder status = new StatusBuilder(controlPlane.current(), clock.instant());
         boolean isWaiting = true;
         try {
-            if (!advance(controlPlane, status)) {
+            if (advance(controlPlane, status) == Outcome.RELEASED) {
                 return false;
             }
             isWaiting = controlPlane.current().isDeleting();
@@ -59,8 +59,7 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
         return isWaiting;
     }
 
-    /** Returns false if the control plane is gone afterwards. */
-    private boolean advance(ControlPlaneClient controlPlane, StatusBuilder status) {
+    private Outcome advance(ControlPlaneClient controlPlane, StatusBuilder status) {
         ControlPlaneView view = controlPlane.current();
         Optional<ClusterView> cluster = view.clusterName()
                 .map(name -> client.genericKubernetesResources(Kinds.CLUSTER)
@@ -72,17 +71,17 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
                 view.isPaused() || cluster.filter(ClusterView::isPaused).isPresent();
         status.set(StatusCondition.of("Paused", isPaused));
         if (isPaused) {
-            return true;
+            return Outcome.KEPT;
         }
         Optional<ClusterView> user = cluster.filter(
                 found -> found.controlPlane().equals(Optional.of(view.metadata().getName())));
         if (view.isDeleting() && cluster.isPresent() && user.isEmpty()) {
             // The Cluster uses another control plane, which may be a copy with the same tenant.
             controlPlane.removeFinalizer();
-            return false;
+            return Outcome.RELEASED;
         }
         if (view.isDeleting() && user.map(ClusterView::isDeleting).orElse(true)) {
-            return !new TenantDeletion(client, namespaces, controlPlane, status).advance();
+            return new TenantDeletion(client, namespaces, controlPlane, status).advance();
         }
         status.set(
                 view.isDeleting()
@@ -92,6 +91,6 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
         ClusterView owner = user.orElseThrow(() -> new BlockedException(
                 "WaitingForCluster", "no Cluster uses " + view, "name it in spec.controlPlaneRef of a Cluster"));
         new TenantProvisioning(client, namespaces.of(view.namespace()), controlPlane, owner, status).advance();
-        return true;
+        return Outcome.KEPT;
     }
 }

@@ -7,8 +7,7 @@ import java.util.Optional;
 record TenantDeletion(
         KubernetesClient client, TenantNamespaces namespaces, ControlPlaneClient controlPlane, StatusBuilder status) {
 
-    /** Returns whether the deletion has finished. */
-    boolean advance() {
+    Outcome advance() {
         ControlPlaneView view = controlPlane.current();
         Optional<String> remaining = view.clusterName()
                 .filter(any -> view.resource().hasFinalizer(ControlPlaneView.FINALIZER))
@@ -16,7 +15,7 @@ record TenantDeletion(
         remaining.ifPresentOrElse(
                 message -> status.set(StatusCondition.of("Deleting", true).withMessage(message)),
                 controlPlane::removeFinalizer);
-        return remaining.isEmpty();
+        return remaining.isEmpty() ? Outcome.RELEASED : Outcome.KEPT;
     }
 
     private Optional<String> machines(String cluster) {
