@@ -37,6 +37,7 @@ public final class ClusterApiProvider implements AutoCloseable {
     /** How often each control plane is reconciled without an event, which repairs its Secrets. */
     private static final Duration RESYNC = Duration.ofMinutes(1);
 
+    private static final Duration RETRY = Duration.ofSeconds(10);
     private static final Duration RESTART = Duration.ofSeconds(10);
     private static final Duration LEASE = Duration.ofSeconds(30);
     private static final Duration RENEW_DEADLINE = Duration.ofSeconds(20);
@@ -47,7 +48,7 @@ public final class ClusterApiProvider implements AutoCloseable {
     private final String home;
     private final ScheduledThreadPoolExecutor executor =
             new ScheduledThreadPoolExecutor(THREADS, new ThreadPoolExecutor.DiscardPolicy());
-    private final ReconcileQueue queue = new ReconcileQueue(executor, this::reconcile);
+    private final ReconcileQueue queue = new ReconcileQueue(executor, this::runAfterDelay, this::reconcile);
     private final TenantNamespaces namespaces;
     private final ControlPlaneReconciler reconciler;
     private final List<SharedIndexInformer<GenericKubernetesResource>> watches = new ArrayList<>();
@@ -133,6 +134,10 @@ public final class ClusterApiProvider implements AutoCloseable {
     private void clusterChanged(GenericKubernetesResource resource) {
         ClusterView cluster = new ClusterView(resource);
         cluster.controlPlane().ifPresent(name -> queue.add(cluster.namespace() + "/" + name));
+    }
+
+    private void runAfterDelay(Runnable task) {
+        var unused = executor.schedule(task, RETRY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private boolean reconcile(String key) {

@@ -1,20 +1,18 @@
 package io.hcp.clusterapi;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs work for keys: at most once at a time for each key, and again if the key was added meanwhile. Thread-safe. */
 final class ReconcileQueue {
-    private static final Duration RETRY = Duration.ofSeconds(10);
     private static final Logger LOG = LoggerFactory.getLogger(ReconcileQueue.class);
 
-    private final ScheduledExecutorService executor;
+    private final Executor executor;
+    private final Executor delayed;
     private final Predicate<String> work;
     private final Set<String> due = new HashSet<>();
     private final Set<String> active = new HashSet<>();
@@ -23,10 +21,12 @@ final class ReconcileQueue {
     /**
      * Creates an empty queue.
      *
+     * @param delayed runs a task after the delay between retries
      * @param work returns whether it has to be retried
      */
-    ReconcileQueue(ScheduledExecutorService executor, Predicate<String> work) {
+    ReconcileQueue(Executor executor, Executor delayed, Predicate<String> work) {
         this.executor = executor;
+        this.delayed = delayed;
         this.work = work;
     }
 
@@ -56,7 +56,7 @@ final class ReconcileQueue {
         if (due.contains(key)) {
             add(key);
         } else if (retry && retrying.add(key)) {
-            var unused = executor.schedule(() -> retry(key), RETRY.toMillis(), TimeUnit.MILLISECONDS);
+            delayed.execute(() -> retry(key));
         }
     }
 
