@@ -6,12 +6,16 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.net.HttpURLConnection;
 import java.time.Clock;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reconciles an HcpControlPlane. It reads from the API servers and not from a cache, because a stale copy could miss the pause of
  * {@code clusterctl move}. Thread-safe for different control planes.
  */
 record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespaces, Clock clock) {
+    private static final Logger LOG = LoggerFactory.getLogger(ControlPlaneReconciler.class);
+
     /**
      * Reconciles, and writes the status.
      *
@@ -75,12 +79,16 @@ record ControlPlaneReconciler(KubernetesClient client, TenantNamespaces namespac
         }
         Optional<ClusterView> user = cluster.filter(
                 found -> found.controlPlane().equals(Optional.of(view.metadata().getName())));
-        if (view.isDeleting() && cluster.isPresent() && user.isEmpty()) {
-            // The Cluster uses another control plane, which may be a copy with the same tenant.
+        if (view.isDeleting() && user.isEmpty()) {
+            // Cluster API keeps a Cluster until its control plane is gone. So either the Cluster uses another control
+            // plane, or it was removed by force, as after a failed move. In both cases a copy may use the tenant.
+            if (view.resource().hasFinalizer(ControlPlaneView.FINALIZER)) {
+                LOG.warn("no Cluster uses {}, so it is deleted without its tenant", view);
+            }
             controlPlane.removeFinalizer();
             return Outcome.RELEASED;
         }
-        if (view.isDeleting() && user.map(ClusterView::isDeleting).orElse(true)) {
+        if (view.isDeleting() && user.filter(ClusterView::isDeleting).isPresent()) {
             return new TenantDeletion(client, namespaces, controlPlane, status).advance();
         }
         status.set(

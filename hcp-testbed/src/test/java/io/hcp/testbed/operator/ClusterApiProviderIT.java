@@ -63,7 +63,7 @@ class ClusterApiProviderIT {
                 "{apiVersion: cluster.x-k8s.io/v1beta2, kind: Machine, metadata: {name: shop, labels: {cluster.x-k8s.io/cluster-name: shop}}}");
         run("kubectl delete hcpcontrolplane/shop --wait=false");
         cluster.awaitReason("shop", "Deleting", "ClusterExists");
-        run("kubectl delete cluster/shop");
+        run("kubectl delete cluster/shop --wait=false");
         cluster.awaitReason("shop", "Deleting", "Deleting");
         run("kubectl get " + tenant
                 + "; kubectl delete machine/shop; kubectl wait hcpcontrolplane/shop --for=delete --timeout=3m");
@@ -84,6 +84,7 @@ class ClusterApiProviderIT {
         """);
         // The provider has seen the deletion once it has reconciled a later object.
         cluster.create("later", "");
+        run("kubectl patch cluster/moved --type=merge -p '{\"metadata\": {\"finalizers\": []}}'");
         run(
                 "kubectl patch hcpcontrolplane/moved --type=merge -p '{\"metadata\": {\"finalizers\": []}}'; kubectl create -f moved.yaml");
         cluster.apply(ProviderCluster.manifest("moved", ""));
@@ -169,6 +170,18 @@ class ClusterApiProviderIT {
         kubectl get hcpcontrolplane/original -o yaml | sed '/^  uid:/d; /^  resourceVersion:/d; s/^  name: original/  name: copy/' | kubectl create -f -
         kubectl delete hcpcontrolplane/copy --timeout=3m
         """);
+
+        assertThat(cluster.read(tenant, ".metadata.deletionTimestamp")).isEmpty();
+    }
+
+    @Test
+    @Tag("data-safety")
+    void cluster_pausedAndRemovedByForce_keepsTheTenant() {
+        String tenant = cluster.create("forced", "");
+        run("kubectl patch cluster/forced --type=merge -p '{\"spec\": {\"paused\": true}}'");
+
+        cluster.removeByForce("forced");
+        run("kubectl delete hcpcontrolplane/forced --timeout=3m");
 
         assertThat(cluster.read(tenant, ".metadata.deletionTimestamp")).isEmpty();
     }

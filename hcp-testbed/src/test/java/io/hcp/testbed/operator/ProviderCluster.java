@@ -34,7 +34,7 @@ final class ProviderCluster implements AutoCloseable {
     private static final String CLUSTER = """
         apiVersion: cluster.x-k8s.io/v1beta2
         kind: Cluster
-        metadata: {name: %1$s}
+        metadata: {name: %1$s, finalizers: [cluster.cluster.x-k8s.io]}
         spec: {controlPlaneRef: {kind: HcpControlPlane, name: %1$s}, %2$s}
         ---
         apiVersion: controlplane.cluster.x-k8s.io/v1alpha1
@@ -92,6 +92,14 @@ final class ProviderCluster implements AutoCloseable {
         """.formatted(tenant));
         awaitReason(name, "Available", "Serving");
         return "-n tenants tcp/" + tenant;
+    }
+
+    /** Deletes a Cluster without waiting for its control plane, which Cluster API never does. */
+    void removeByForce(String name) {
+        terminal.run("""
+        kubectl patch cluster/%1$s --type=merge -p '{"metadata": {"finalizers": []}}'
+        kubectl delete cluster/%1$s
+        """.formatted(name));
     }
 
     void issueKubeconfig(String tenant, String authority) {
