@@ -16,11 +16,7 @@ record TenantProvisioning(
         String name = TenantManifest.name(cluster.namespace(), cluster.name());
         TenantView tenant = tenants.find(name).orElseGet(() -> create(name));
         if (!tenant.belongsTo(controlPlane.current())) {
-            throw new BlockedException(
-                    "TenantExists",
-                    tenant + " belongs to another control plane",
-                    "give the Cluster another name; or, to take the tenant over, copy its annotation "
-                            + ControlPlaneView.CLAIM + " to this object");
+            throw foreign(tenant);
         }
         status.observe(tenant);
         if (tenant.isDeleting()) {
@@ -45,6 +41,21 @@ record TenantProvisioning(
                     "spec.tenant.dataStore.name is ignored, because " + tenant + " uses another datastore",
                     "set it to that datastore; to move the tenant, also set moveFrom");
         }
+    }
+
+    private BlockedException foreign(TenantView tenant) {
+        if (tenant.annotation(ControlPlaneView.CLAIM).isEmpty()) {
+            return new BlockedException(
+                    "TenantExists",
+                    tenant + " was not created by this provider",
+                    "if it is the restored tenant of this Cluster, ask an administrator to annotate it with %s=%s; otherwise give the Cluster another name"
+                            .formatted(ControlPlaneView.CLAIM, controlPlane.current().claim()));
+        }
+        return new BlockedException(
+                "TenantExists",
+                tenant + " belongs to another control plane",
+                "give the Cluster another name; or, to take the tenant over, copy its annotation "
+                        + ControlPlaneView.CLAIM + " to this object");
     }
 
     private TenantView create(String name) {

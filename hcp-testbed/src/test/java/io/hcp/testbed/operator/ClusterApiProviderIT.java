@@ -105,6 +105,24 @@ class ClusterApiProviderIT {
     }
 
     @Test
+    @Tag("remedy")
+    void tenant_restoredWithoutAnnotations_isUsedOnceItHasTheClaim() {
+        String tenant = cluster.create("restored", "");
+        run("kubectl delete " + tenant);
+        cluster.apply(
+                "{apiVersion: hcp.io/v1alpha1, kind: TenantControlPlane, metadata: {name: %s, namespace: tenants}, spec: {kubernetes: {version: 1.36.3}}}"
+                        .formatted(tenant.replaceFirst(".*/", "")));
+        cluster.reconcileNow("restored");
+        cluster.awaitReason("restored", "Reconciled", "TenantExists");
+
+        String remedy = cluster.read("hcpcontrolplane/restored", ".status.conditions[?(@.type==\"Reconciled\")].message");
+        run("kubectl annotate " + tenant + " " + remedy.replaceFirst(".* annotate it with (\\S+);.*", "$1"));
+        cluster.reconcileNow("restored");
+
+        cluster.await(tenant, ".spec.controlPlane.replicas", "2");
+    }
+
+    @Test
     void cluster_paused_changesNoTenantUntilItResumes() {
         String tenant = cluster.create("paused", "");
 

@@ -11,6 +11,7 @@ import io.hcp.testbed.cluster.UnderApi;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.UUID;
 import org.awaitility.Awaitility;
 
 /**
@@ -100,6 +101,11 @@ final class ProviderCluster implements AutoCloseable {
         kubectl patch cluster/%1$s --type=merge -p '{"metadata": {"finalizers": []}}'
         kubectl delete cluster/%1$s
         """.formatted(name));
+    }
+
+    /** Saves the wait for the provider's next retry. */
+    void reconcileNow(String controlPlane) {
+        terminal.run("kubectl annotate --overwrite hcpcontrolplane/" + controlPlane + " changed=" + UUID.randomUUID());
     }
 
     void issueKubeconfig(String tenant, String authority) {
