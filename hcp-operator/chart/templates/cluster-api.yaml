@@ -3,10 +3,12 @@
 {{- $subjects := list (dict "kind" "ServiceAccount" "name" "hcp-operator" "namespace" .Release.Namespace) }}
 {{- $namespaces := $clusterApi.namespaces | default dict }}
 {{- $bindings := dict .Release.Namespace "hcp-cluster-api-settings" }}
+{{- $taken := dict }}
 {{- range $clusters, $tenants := $namespaces }}
-{{- if or (hasKey $namespaces $tenants) (hasKey $bindings $tenants) (has $.Release.Namespace (list $clusters $tenants)) }}
+{{- if or (hasKey $namespaces $tenants) (hasKey $taken $tenants) (has $.Release.Namespace (list $clusters $tenants)) }}
 {{- fail (printf "clusterApi.namespaces: %s is mapped to %s, which would expose keys. Remedy: give each team a namespace for Clusters and one for tenants, and the operator another" $clusters $tenants) }}
 {{- end }}
+{{- $_ := set $taken $tenants true }}
 {{- $_ := set $bindings $clusters "hcp-cluster-api-clusters" }}
 {{- if not (contains "/" $tenants) }}
 {{- $_ := set $bindings $tenants "hcp-cluster-api-tenants" }}

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The guards of the Cluster API provider. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -225,14 +225,32 @@ class ClusterApiProviderIT {
         run("kubectl -n unmapped delete hcpcontrolplane/stray --timeout=3m");
     }
 
+    @Test
+    void namespace_mappedToTheTenantsOfAnother_isRefusedForBoth() {
+        cluster.create("first", "");
+        String mapping = "kubectl -n hcp-system patch configmap hcp-cluster-api -p '{\"data\": {\"default\": %s}}'";
+
+        run(mapping.formatted("\"tenants\""));
+        try {
+            run("kubectl -n default apply -f - <<'END'\n" + ProviderCluster.manifest("second", "") + "END");
+            cluster.reconcileNow("first");
+
+            cluster.awaitReason("second -n default", "Reconciled", "NamespaceShared");
+            cluster.awaitReason("first", "Reconciled", "NamespaceShared");
+            assertThat(run("kubectl -n tenants get tcp -o name")).doesNotContain("second");
+        } finally {
+            run(mapping.formatted("null"));
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"b=c", "c=b"})
-    void chart_namespaceOfTenantsWithAnotherUse_isRefused(String second) {
+    @CsvSource({"b, b=c", "b, c=b", "under/b, c=under/b"})
+    void chart_namespaceOfTenantsWithAnotherUse_isRefused(String target, String second) {
         assertThat(cluster.terminal()
                         .attempt(
-                                "helm template hcp-operator/chart --set image=$IMAGE,clusterApi.enabled=true,clusterApi.namespaces.a=b,clusterApi.namespaces."
-                                        + second)
+                                "helm template hcp-operator/chart --set image=$IMAGE,clusterApi.enabled=true,clusterApi.namespaces.a=%s,clusterApi.namespaces.%s"
+                                        .formatted(target, second))
                         .output())
-                .contains("is mapped to b, which would expose keys");
+                .contains("is mapped to " + target + ", which would expose keys");
     }
 }
