@@ -243,6 +243,18 @@ class ClusterApiProviderIT {
         }
     }
 
+    @Test
+    void release_withAnImage_hasNoVariableThatKeepsClusterctlFromListingIt() {
+        String components = run("""
+        top=$SOURCE/..
+        eval "$(sed -n '/^version()/p; /^provider_repository()/,/^}/p' "$top/examples/run")"
+        provider_repository release "$IMAGE"
+        grep -h -e 'image: .' -e '[$]{' release/control-plane-hcp/v*/control-plane-components.yaml
+        """);
+
+        assertThat(components).contains("image: " + Terminal.IMAGE).doesNotContain("${");
+    }
+
     @ParameterizedTest
     @CsvSource({"b, b=c", "b, c=b", "under/b, c=under/b"})
     void chart_namespaceOfTenantsWithAnotherUse_isRefused(String target, String second) {
