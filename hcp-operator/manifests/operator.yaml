@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - ''
@@ -82,7 +82,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io
@@ -367,7 +367,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - ''
@@ -384,7 +384,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io
@@ -426,7 +426,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io
@@ -452,7 +452,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -5678,7 +5678,9 @@ spec:
             && self.spec.?dataStore.?moveFrom.orValue('''') in [oldSelf.spec.?dataStore.?moveFrom.orValue('''')])
             || self.spec.?dataStore.?moveFrom.orValue('''') in [oldSelf.?status.?dataStore.orValue(oldSelf.spec.?dataStore.?moveFrom.orValue(oldSelf.spec.?dataStore.?name.orValue(''DedicatedEtcd'')))]
             || (self.spec.?dataStore.?name.orValue(''DedicatedEtcd'') in [oldSelf.?status.?dataStore.orValue(oldSelf.spec.?dataStore.?moveFrom.orValue(oldSelf.spec.?dataStore.?name.orValue(''DedicatedEtcd'')))]
-            && (!self.spec.?dataStore.?moveFrom.hasValue() || oldSelf.?status.?dataStore.hasValue()))'
+            && (!self.spec.?dataStore.?moveFrom.hasValue() || oldSelf.?status.?dataStore.hasValue()))
+            || (oldSelf.?status.?phase.orValue('''') == ''Blocked'' && !has(oldSelf.status.record)
+            && !has(oldSelf.status.endpoint))'
           message: dataStore.name is immutable unless dataStore.moveFrom names the
             datastore that has the tenant's data, or DedicatedEtcd; remove moveFrom
             only after the move
@@ -5697,7 +5699,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -7376,7 +7378,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -7506,7 +7508,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -7767,7 +7769,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -7886,7 +7888,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 spec:
   group: hcp.io
   scope: Namespaced
@@ -8018,7 +8020,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 spec:
   group: hcp.io
   scope: Namespaced

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - ''
@@ -55,7 +55,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io
@@ -361,7 +361,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - ''
@@ -377,7 +377,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io
@@ -418,7 +418,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io
@@ -443,7 +443,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '16'
+    hcp.io/crd-revision: '17'
 rules:
 - apiGroups:
   - hcp.io
