@@ -49,7 +49,9 @@ record TenantProvisioning(
                     "TenantExists",
                     tenant + " was not created by this provider",
                     "if it is the restored tenant of this Cluster, ask an administrator to annotate it with %s=%s; otherwise give the Cluster another name"
-                            .formatted(ControlPlaneView.CLAIM, controlPlane.current().claim()));
+                            .formatted(
+                                    ControlPlaneView.CLAIM,
+                                    controlPlane.current().claim()));
         }
         return new BlockedException(
                 "TenantExists",

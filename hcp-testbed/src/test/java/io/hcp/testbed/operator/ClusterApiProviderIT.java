@@ -115,7 +115,8 @@ class ClusterApiProviderIT {
         cluster.reconcileNow("restored");
         cluster.awaitReason("restored", "Reconciled", "TenantExists");
 
-        String remedy = cluster.read("hcpcontrolplane/restored", ".status.conditions[?(@.type==\"Reconciled\")].message");
+        String remedy =
+                cluster.read("hcpcontrolplane/restored", ".status.conditions[?(@.type==\"Reconciled\")].message");
         run("kubectl annotate " + tenant + " " + remedy.replaceFirst(".* annotate it with (\\S+);.*", "$1"));
         cluster.reconcileNow("restored");
 
