@@ -64,6 +64,8 @@ nav:
       - operations/sizing.md
       - operations/operator.md
       - operations/nodes.md
+      - operations/shared-address.md
+      - operations/hibernation.md
       - operations/credentials.md
       - operations/manifests.md
       - operations/authentication-and-encryption.md

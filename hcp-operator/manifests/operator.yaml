@@ -32,7 +32,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - ''
@@ -82,7 +82,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io
@@ -292,6 +292,18 @@ rules:
   - patch
   - deletecollection
 - apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - tlsroutes
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+  - deletecollection
+- apiGroups:
   - ''
   resources:
   - events
@@ -367,7 +379,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - ''
@@ -384,7 +396,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io
@@ -426,7 +438,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io
@@ -452,7 +464,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io

@@ -7,13 +7,14 @@ groups:
           min by (tenant_namespace, tenant) (hcp_tenant_ready) == 0
           and on (tenant_namespace, tenant) hcp_tenant_version
           unless on (tenant_namespace, tenant) hcp_tenant_phase{phase="Deleting"}
+          unless on (tenant_namespace, tenant) hcp_tenant_hibernated == 1
         for: 3m
         labels: {severity: critical}
         annotations:
           summary: Tenant {{ $labels.tenant_namespace }}/{{ $labels.tenant }} does not serve requests.
           runbook_url: docs/troubleshooting/alerts.md#tenantdown
       - alert: TenantNotReconciled
-        expr: max by (tenant_namespace, tenant) (hcp_tenant_phase{phase!="Ready"})
+        expr: max by (tenant_namespace, tenant) (hcp_tenant_phase{phase!~"Ready|Hibernated"})
         for: 30m
         labels: {severity: warning}
         annotations:

@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 spec:
   failurePolicy: Fail
   paramKind:
@@ -37,7 +37,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 spec:
   policyName: hcp-namespaces-with-data
   validationActions:

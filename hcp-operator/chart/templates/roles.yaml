@@ -6,7 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - ''
@@ -55,7 +55,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io
@@ -265,6 +265,18 @@ rules:
   - patch
   - deletecollection
 - apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - tlsroutes
+  verbs:
+  - get
+  - list
+  - watch
+  - create
+  - patch
+  - delete
+  - deletecollection
+- apiGroups:
   - ''
   resources:
   - events
@@ -361,7 +373,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - ''
@@ -377,7 +389,7 @@ metadata:
   labels:
     app.kubernetes.io/managed-by: hcp
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io
@@ -418,7 +430,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-view: 'true'
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io
@@ -443,7 +455,7 @@ metadata:
     app.kubernetes.io/managed-by: hcp
     rbac.authorization.k8s.io/aggregate-to-edit: 'true'
   annotations:
-    hcp.io/crd-revision: '17'
+    hcp.io/crd-revision: '18'
 rules:
 - apiGroups:
   - hcp.io

@@ -3805,8 +3805,45 @@ spec:
                         maxItems: 64
                         type: array
                         x-kubernetes-list-type: atomic
+                      sharesAddress:
+                        description: Shares the load balancer's address with other
+                          tenants. The API server and Konnectivity each get their
+                          Service's node port as their port.
+                        type: boolean
+                      gateway:
+                        description: Gateway through which clients reach the tenant,
+                          at hostname and port, by TLS passthrough.
+                        properties:
+                          name:
+                            description: Name of the Gateway.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                          namespace:
+                            description: Namespace of the Gateway. Defaults to the
+                              tenant's namespace.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                          sectionName:
+                            description: Name of the listener. Defaults to all listeners
+                              that accept the tenant's names.
+                            maxLength: 253
+                            pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                            type: string
+                        required:
+                        - name
+                        type: object
+                      ownRoutes:
+                        description: Like gateway, for a proxy whose routes you create
+                          yourself, such as an Ingress controller with TLS passthrough.
+                        type: boolean
                     type: object
                     x-kubernetes-validations:
+                    - rule: '!has(self.address) || !(has(self.gateway) || self.?ownRoutes.orValue(false))
+                        || self.address in [''198.18.0.2'', ''198.19.255.2'', ''192.88.99.2'',
+                        ''2001:2::2'', ''2001:2:0:ffff::2'']'
+                      message: 'remove address: clients reach the tenant at its hostname'
                     - rule: '!has(self.loadBalancerClass) || (!has(self.exposure)
                         || self.exposure == ''LoadBalancer'')'
                       message: remove loadBalancerClass, or set exposure to LoadBalancer
@@ -5561,6 +5598,50 @@ spec:
                         description: Allows kubernetes.version to rise although kubelets
                           would then be more than three minor versions behind.
                         type: boolean
+                      hibernated:
+                        description: If true, none of the tenant's components run,
+                          and its address, data and keys stay. Both values override
+                          awakeHours.
+                        type: boolean
+                      awakeHours:
+                        description: Hours in which the tenant runs. It hibernates
+                          at all other times.
+                        properties:
+                          days:
+                            description: Days of the week on which the tenant wakes.
+                              Defaults to every day.
+                            items:
+                              enum:
+                              - MONDAY
+                              - TUESDAY
+                              - WEDNESDAY
+                              - THURSDAY
+                              - FRIDAY
+                              - SATURDAY
+                              - SUNDAY
+                              type: string
+                            type: array
+                            x-kubernetes-list-type: set
+                          start:
+                            description: Time of day at which the tenant wakes, for
+                              example 07:00.
+                            maxLength: 5
+                            pattern: '^(?:(?:[01][0-9]|2[0-3]):[0-5][0-9])$'
+                            type: string
+                          end:
+                            description: Time of day at which the tenant falls asleep.
+                              If it is not after start, it is on the next day.
+                            maxLength: 5
+                            pattern: '^(?:(?:[01][0-9]|2[0-3]):[0-5][0-9])$'
+                            type: string
+                          timeZone:
+                            description: IANA time zone of the days and times, for
+                              example Europe/Berlin. Defaults to UTC.
+                            type: string
+                        required:
+                        - start
+                        - end
+                        type: object
                     type: object
                 type: object
             required:
@@ -9641,8 +9722,48 @@ spec:
                                 maxItems: 64
                                 type: array
                                 x-kubernetes-list-type: atomic
+                              sharesAddress:
+                                description: Shares the load balancer's address with
+                                  other tenants. The API server and Konnectivity each
+                                  get their Service's node port as their port.
+                                type: boolean
+                              gateway:
+                                description: Gateway through which clients reach the
+                                  tenant, at hostname and port, by TLS passthrough.
+                                properties:
+                                  name:
+                                    description: Name of the Gateway.
+                                    maxLength: 253
+                                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                  namespace:
+                                    description: Namespace of the Gateway. Defaults
+                                      to the tenant's namespace.
+                                    maxLength: 253
+                                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                  sectionName:
+                                    description: Name of the listener. Defaults to
+                                      all listeners that accept the tenant's names.
+                                    maxLength: 253
+                                    pattern: '^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)$'
+                                    type: string
+                                required:
+                                - name
+                                type: object
+                              ownRoutes:
+                                description: Like gateway, for a proxy whose routes
+                                  you create yourself, such as an Ingress controller
+                                  with TLS passthrough.
+                                type: boolean
                             type: object
                             x-kubernetes-validations:
+                            - rule: '!has(self.address) || !(has(self.gateway) ||
+                                self.?ownRoutes.orValue(false)) || self.address in
+                                [''198.18.0.2'', ''198.19.255.2'', ''192.88.99.2'',
+                                ''2001:2::2'', ''2001:2:0:ffff::2'']'
+                              message: 'remove address: clients reach the tenant at
+                                its hostname'
                             - rule: '!has(self.loadBalancerClass) || (!has(self.exposure)
                                 || self.exposure == ''LoadBalancer'')'
                               message: remove loadBalancerClass, or set exposure to
@@ -11541,6 +11662,51 @@ spec:
                                   kubelets would then be more than three minor versions
                                   behind.
                                 type: boolean
+                              hibernated:
+                                description: If true, none of the tenant's components
+                                  run, and its address, data and keys stay. Both values
+                                  override awakeHours.
+                                type: boolean
+                              awakeHours:
+                                description: Hours in which the tenant runs. It hibernates
+                                  at all other times.
+                                properties:
+                                  days:
+                                    description: Days of the week on which the tenant
+                                      wakes. Defaults to every day.
+                                    items:
+                                      enum:
+                                      - MONDAY
+                                      - TUESDAY
+                                      - WEDNESDAY
+                                      - THURSDAY
+                                      - FRIDAY
+                                      - SATURDAY
+                                      - SUNDAY
+                                      type: string
+                                    type: array
+                                    x-kubernetes-list-type: set
+                                  start:
+                                    description: Time of day at which the tenant wakes,
+                                      for example 07:00.
+                                    maxLength: 5
+                                    pattern: '^(?:(?:[01][0-9]|2[0-3]):[0-5][0-9])$'
+                                    type: string
+                                  end:
+                                    description: Time of day at which the tenant falls
+                                      asleep. If it is not after start, it is on the
+                                      next day.
+                                    maxLength: 5
+                                    pattern: '^(?:(?:[01][0-9]|2[0-3]):[0-5][0-9])$'
+                                    type: string
+                                  timeZone:
+                                    description: IANA time zone of the days and times,
+                                      for example Europe/Berlin. Defaults to UTC.
+                                    type: string
+                                required:
+                                - start
+                                - end
+                                type: object
                             type: object
                         type: object
                     type: object

@@ -134,6 +134,12 @@ public record Condition(String type, Status status, String reason, String messag
     public static final String DATA_MOVED = "DataMoved";
 
     /**
+     * True while the tenant hibernates. False while it should hibernate, but something keeps it awake; the message says
+     * what. Absent otherwise.
+     */
+    public static final String HIBERNATED = "Hibernated";
+
+    /**
      * False if the stored spec violates validation rules that were added to this library after the spec was stored. The
      * tenant is still reconciled, and an update may keep the invalid values that are already stored. Absent if the spec
      * is valid.

@@ -33,6 +33,13 @@ public record ControlPlaneStatus(
                 .findFirst();
     }
 
+    /** Returns whether the tenant hibernates, so that none of its components should run. */
+    public boolean hibernated() {
+        return condition(Condition.HIBERNATED)
+                .filter(condition -> condition.status() == Condition.Status.TRUE)
+                .isPresent();
+    }
+
     /**
      * The status of one component at one point in time.
      *

@@ -49,6 +49,13 @@ public record TenantSummary(
                 .findFirst();
     }
 
+    /** Returns whether the tenant hibernates, so that none of its components should run. */
+    public boolean hibernated() {
+        return condition(Condition.HIBERNATED)
+                .filter(condition -> condition.status() == Condition.Status.TRUE)
+                .isPresent();
+    }
+
     /** The state of the tenant's last operation. Later versions may add phases. */
     public enum Phase {
         /** No process has started to create the tenant. */
@@ -57,6 +64,8 @@ public record TenantSummary(
         PROGRESSING,
         /** The last operation has succeeded. */
         READY,
+        /** The last operation has succeeded, and has left the tenant hibernated. */
+        HIBERNATED,
         /** A user has to act. Condition {@link Condition#RECONCILED} has the remedy. */
         BLOCKED,
         /** The last operation has failed. A reconcile retries it. */

@@ -73,6 +73,8 @@ public final class Hcp {
                         new UpgradeCommand(session),
                         new MoveCommand(session),
                         new DrainCommand(session),
+                        new HibernateCommand(session),
+                        new WakeCommand(session),
                         new RecoverCommand(session),
                         new TopCommand(session),
                         new KamajiCommand(session),

@@ -8,6 +8,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
+import io.hcp.api.model.LifecycleProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.ConsoleProgress;
@@ -174,10 +175,18 @@ final class Session implements AutoCloseable {
         }
     }
 
-    /** Reviews a plan, executes it, and waits until the tenant is ready. */
+    /** Reviews a plan, executes it, and waits until the tenant is ready or hibernates. */
     void execute(HostedControlPlanes hcp, Plan plan) {
         review(plan);
-        hcp.apply(plan).awaitReady(timeout());
+        ControlPlane tenant = hcp.apply(plan);
+        LifecycleProfile lifecycle = plan.wanted().lifecycle();
+        if (lifecycle.hibernated().orElse(lifecycle.awakeHours().isPresent())) {
+            tenant.operation().ifPresent(operation -> operation.await(timeout()));
+            if (tenant.status().hibernated()) {
+                return;
+            }
+        }
+        tenant.awaitReady(timeout());
     }
 
     /** Throws unless the user agrees, or has passed {@code --yes}. */

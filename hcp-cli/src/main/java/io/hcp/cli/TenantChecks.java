@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlane;
+import io.hcp.api.ControlPlaneStatus;
 import io.hcp.api.error.HcpException;
 import io.hcp.cli.Finding.Verdict;
 import java.time.Duration;
@@ -26,6 +27,7 @@ record TenantChecks(ControlPlane tenant, KubernetesClient inside) {
             Condition.HIGHLY_AVAILABLE,
             Condition.RIGHT_SIZED,
             Condition.KEYS_ROTATED,
+            Condition.HIBERNATED,
             Condition.ADOPTION_COMPLETE,
             Condition.MAINTAINED,
             Condition.NODES_REACHABLE,
@@ -38,9 +40,13 @@ record TenantChecks(ControlPlane tenant, KubernetesClient inside) {
     private static final Duration STALE_LEASE = Duration.ofMinutes(2);
 
     static void run(ControlPlane tenant, Consumer<Finding> report) {
-        tenant.status()
-                .conditions()
+        ControlPlaneStatus status = tenant.status();
+        status.conditions().stream()
+                .filter(condition -> !status.hibernated() || !condition.type().equals(Condition.READY))
                 .forEach(condition -> report.accept(Finding.of(condition.type(), () -> verdict(condition))));
+        if (status.hibernated()) {
+            return;
+        }
         Config config;
         try {
             config = Config.fromKubeconfig(

@@ -185,12 +185,18 @@ public final class TunnelServer {
 
     /**
      * Returns the tenant's add-ons with the effective Konnectivity address. If Konnectivity shares the API servers'
-     * Service, the spec has no separate address, so the API servers' address and host name are filled in.
+     * Service or address, or is routed by name, the spec has no separate address, and it is derived from the API servers'.
      *
      * @param tenant the spec, with defaults applied
      */
     public static AddonsProfile addons(TenantControlPlane tenant) {
-        return sharesService(tenant)
+        NetworkProfile network = tenant.networkProfile();
+        if (tenant.addons().konnectivity() && network.isRoutedByName()) {
+            return tenant.addons()
+                    .withKonnectivityHostname(network.tunnelHostname())
+                    .withKonnectivityPort(network.port().orElse(NetworkProfile.ROUTED_PORT));
+        }
+        return sharesService(tenant) || (tenant.addons().konnectivity() && network.sharesAddress())
                 ? tenant.addons()
                         .withKonnectivityAddress(tenant.networkProfile().address())
                         .withKonnectivityHostname(tenant.networkProfile().hostname())

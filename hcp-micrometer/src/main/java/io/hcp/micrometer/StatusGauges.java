@@ -36,6 +36,10 @@ final class StatusGauges {
     private void addStatus() {
         perTenant("hcp.tenant.ready", "1 if the tenant serves requests, otherwise 0", tenant -> flag(tenant.ready()));
         perTenant(
+                "hcp.tenant.hibernated",
+                "1 if the tenant hibernates, otherwise 0",
+                tenant -> flag(tenant.summary().hibernated()));
+        perTenant(
                 "hcp.tenant.phase",
                 "1 for the phase of the tenant",
                 tenant -> label("phase", capitalized(tenant.summary().phase())));

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.immutables.value.Value;
 
-/** How a tenant is upgraded and deleted. Immutable and thread-safe. */
+/** When a tenant hibernates, and how it is upgraded and deleted. Immutable and thread-safe. */
 @Value.Immutable
 @ModelStyle
 public abstract class LifecycleProfile implements WithLifecycleProfile {
@@ -48,6 +48,20 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
         return false;
     }
 
+    /**
+     * Whether the tenant hibernates: none of its components run, and its address, data and keys stay. Both values
+     * override {@link #awakeHours()}. Default: the tenant follows those hours, and without them it always runs.
+     */
+    public abstract Optional<Boolean> hibernated();
+
+    /** The hours in which the tenant runs. It needs the operator or {@code maintain()} to follow them. Default: none. */
+    public abstract Optional<AwakeHours> awakeHours();
+
+    /** Returns a copy with which the tenant runs, even outside of its {@link #awakeHours()}. */
+    public LifecycleProfile awake() {
+        return withHibernated(awakeHours().map(any -> false));
+    }
+
     /** Builds a {@link LifecycleProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableLifecycleProfile.Builder {
         Builder() {}
@@ -60,6 +74,14 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
             MaintenanceWindow.Builder builder = MaintenanceWindow.builder();
             maintenanceWindow.accept(builder);
             return maintenanceWindow(builder.build());
+        }
+
+        /** Sets {@link LifecycleProfile#awakeHours()} to a value built from scratch, replacing any earlier value. */
+        @CanIgnoreReturnValue
+        public Builder awakeHours(Consumer<AwakeHours.Builder> awakeHours) {
+            AwakeHours.Builder builder = AwakeHours.builder();
+            awakeHours.accept(builder);
+            return awakeHours(builder.build());
         }
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.immutables.value.Value;
 
 /**
@@ -19,6 +20,9 @@ import org.immutables.value.Value;
 @Value.Immutable
 @ModelStyle
 public abstract class NetworkProfile implements WithNetworkProfile {
+    /** The default {@link #port()} of a tenant that {@link #isRoutedByName()}. */
+    public static final Port ROUTED_PORT = new Port(443);
+
     NetworkProfile() {}
 
     public static Builder builder() {
@@ -91,7 +95,8 @@ public abstract class NetworkProfile implements WithNetworkProfile {
     /**
      * The DNS name at which clients reach the API server. It appears in kubeconfigs, certificates and join commands.
      * You must create the DNS record, and point it at the Service's load balancer or at your own load balancer in front
-     * of the nodes. Not supported with a {@code ClusterIP} Service, or by the local backend.
+     * of the nodes. With a {@code ClusterIP} Service it needs a {@link #gateway()} or {@link #ownRoutes()}. Not
+     * supported by the local backend.
      *
      * <p>Default: none, unless the Service's load balancer has a host name instead of an IP address; then that host
      * name is used.
@@ -192,9 +197,65 @@ public abstract class NetworkProfile implements WithNetworkProfile {
      */
     public abstract List<Cidr> underClusterCidrs();
 
+    /**
+     * Whether other tenants use the same load balancer {@link #address()}. The API server and Konnectivity then each
+     * get a port that is unique in the under cluster: their Service's node port. The load balancer may need an entry in
+     * {@link #serviceAnnotations()} to share the address. Default: false. Not supported by the local backend.
+     */
+    @Value.Default
+    public boolean sharesAddress() {
+        return false;
+    }
+
+    /**
+     * The Gateway through which clients reach the tenant, at {@link #hostname()} and {@link #port()}, which is 443 by
+     * default. The library creates a TLSRoute for that name, for {@link #podsHostname()} and for {@link
+     * #tunnelHostname()}. Default: none. Not supported by the local backend.
+     */
+    public abstract Optional<GatewayReference> gateway();
+
+    /**
+     * Like {@link #gateway()}, for a proxy whose routes you create yourself, such as an Ingress controller with TLS
+     * passthrough. Default: false. Not supported by the local backend.
+     */
+    @Value.Default
+    public boolean ownRoutes() {
+        return false;
+    }
+
+    /** Returns whether a proxy routes to the tenant by TLS server name: it has a {@link #gateway()} or {@link #ownRoutes()}. */
+    public boolean isRoutedByName() {
+        return gateway().isPresent() || ownRoutes();
+    }
+
+    /**
+     * Returns the name under which the pods of a tenant that {@link #isRoutedByName()} reach its API, for example
+     * {@code acme--pods.example.com} for {@code acme.example.com}.
+     */
+    public Optional<String> podsHostname() {
+        return routedName("pods");
+    }
+
+    /** Like {@link #podsHostname()}, for the Konnectivity agents: {@code acme--tunnel.example.com}. */
+    public Optional<String> tunnelHostname() {
+        return routedName("tunnel");
+    }
+
+    private Optional<String> routedName(String suffix) {
+        return hostname().filter(any -> isRoutedByName()).map(name -> name.replaceFirst("^[^.]*", "$0--" + suffix));
+    }
+
     /** Builds a {@link NetworkProfile}. Not thread-safe. */
     public static final class Builder extends ImmutableNetworkProfile.Builder {
         Builder() {}
+
+        /** Sets {@link NetworkProfile#gateway()} to a value built from scratch, replacing any earlier value. */
+        @CanIgnoreReturnValue
+        public Builder gateway(Consumer<GatewayReference.Builder> gateway) {
+            GatewayReference.Builder builder = GatewayReference.builder();
+            gateway.accept(builder);
+            return gateway(builder.build());
+        }
 
         /**
          * Sets {@link NetworkProfile#address()} from a string such as {@code 192.0.2.1}.

@@ -193,6 +193,16 @@ public final class HostedControlPlanes implements AutoCloseable {
         return new Updates(engine).update(name, change);
     }
 
+    /** Hibernates a tenant, which stops all its components. An {@link #update} that sets {@code lifecycle.hibernated}. */
+    public ControlPlane hibernate(String name) {
+        return update(name, spec -> spec.withLifecycle(spec.lifecycle().withHibernated(true)));
+    }
+
+    /** Starts waking a tenant. It then ignores its awake hours until {@code lifecycle.hibernated} is removed. */
+    public ControlPlane wake(String name) {
+        return update(name, spec -> spec.withLifecycle(spec.lifecycle().awake()));
+    }
+
     /**
      * Returns the plan for changing a spec that {@link #get} has returned. Changes nothing.
      *

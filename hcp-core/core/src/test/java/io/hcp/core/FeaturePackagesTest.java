@@ -45,17 +45,18 @@ class FeaturePackagesTest {
             Map.entry("encryption", "EncryptionKeySteps KmsCoverage"),
             Map.entry(
                     "endpoint",
-                    "ChosenNames EgressChoice EndpointPlanner EndpointSteps PublishedEndpoint ServiceState"),
+                    "ChosenNames EgressChoice EndpointPlanner EndpointSteps FreeEndpoint PublishedEndpoint RoutedNames ServiceState"),
             Map.entry(
                     "etcd",
                     "EmptyEtcd EtcdConnections EtcdPlanner EtcdSpaceMonitor EtcdSpaceReport EtcdStart EtcdSteps MemberReadiness StrandedMembers UnreadyMembers VolumeBlockers VolumeSteps"),
             Map.entry("failover", "NodeFailover ReplicaSpread TenantPlacement"),
+            Map.entry("hibernation", "HibernationPlanner"),
             Map.entry("manifests", "ManifestSteps"),
             Map.entry("operation", "ChangeRequests Requests"),
             Map.entry("probe", "ProbeFindings ProbeResult QuotaSteps StoredAmount TenantProbe"),
             Map.entry(
                     "provisioning",
-                    "BootstrapSteps ControlPlaneSteps Provisioner ProvisioningBlockers ProvisioningPlanner ReadinessSteps RenderRevisionUpgrade RequestedChanges RolloutSteps SpecReferences SpecResolver SpecSteps TenantInspector TenantObserver VersionChange"),
+                    "BootstrapSteps ControlPlaneSteps Provisioner ProvisioningBlockers ProvisioningPlanner ReadinessSteps RenderRevisionUpgrade RequestedChanges RolloutSteps SleepChange SpecReferences SpecResolver SpecSteps TenantInspector TenantObserver VersionChange"),
             Map.entry("rotation", "RotationPlanner RotationState RotationStore RotationText"),
             Map.entry("snapshot", "Schedules"),
             Map.entry("upgrade", "UpgradePath"));

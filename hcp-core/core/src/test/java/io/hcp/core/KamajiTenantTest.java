@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.hcp.api.error.InvalidSpecException;
+import io.hcp.api.model.GatewayReference;
 import io.hcp.api.model.JwtIssuer;
+import io.hcp.api.model.NetworkProfile;
+import io.hcp.api.model.Port;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.Conversion.Note;
 import io.hcp.core.fixture.Goldens;
@@ -14,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,6 +116,33 @@ class KamajiTenantTest {
 
         assertThat(tenant(conversion).networkProfile().dnsServiceIps()).hasToString("[10.8.0.10, fd00:1::10]");
         assertThat(paths(conversion)).containsExactly("spec.networkProfile.serviceCidrs");
+    }
+
+    @Test
+    void fromKamaji_routeAsTheOnlyWayIn_becomesAGatewayOrOwnRoutes() {
+        Function<String, NetworkProfile> converted =
+                route -> tenant(Manifests.fromKamaji("""
+                apiVersion: kamaji.clastix.io/v1alpha1
+                kind: TenantControlPlane
+                metadata: {name: blue}
+                spec:
+                  kubernetes: {version: v1.36.1}
+                  controlPlane: {service: {serviceType: ClusterIP}, %s}
+                """.formatted(route))).networkProfile();
+
+        NetworkProfile gateway = converted.apply(
+                "gateway: {hostname: blue.example.com, parentRefs: [{name: shared, namespace: edge, kind: Gateway}]}");
+        NetworkProfile ingress = converted.apply("ingress: {hostname: 'Blue.example.com:8443'}");
+
+        assertThat(gateway.gateway())
+                .contains(GatewayReference.builder()
+                        .name("shared")
+                        .namespace("edge")
+                        .build());
+        assertThat(gateway.port()).contains(new Port(443));
+        assertThat(ingress.ownRoutes()).isTrue();
+        assertThat(ingress.hostname()).contains("blue.example.com");
+        assertThat(ingress.port()).contains(new Port(8443));
     }
 
     @Test

@@ -152,6 +152,14 @@ public final class FieldSamples {
         return new FieldSample("spec.kubernetes." + field, tenant -> tenant.withKubernetes(change));
     }
 
+    private static FieldSample routed(String field, Consumer<NetworkProfile.Builder> change) {
+        return network(
+                field,
+                n -> change.accept(n.exposure(ExposureType.CLUSTER_IP)
+                        .address(Optional.empty())
+                        .hostname("acme.k8s.example.com")));
+    }
+
     private static Stream<FieldSample> network() {
         return Stream.of(
                 network("exposure", n -> n.exposure(ExposureType.CLUSTER_IP)),
@@ -169,6 +177,17 @@ public final class FieldSamples {
                         n -> n.exposure(ExposureType.LOAD_BALANCER)
                                 .address(Optional.empty())
                                 .hostname("acme.lb.example.com")),
+                network(
+                        "sharesAddress",
+                        n -> n.exposure(ExposureType.LOAD_BALANCER)
+                                .address("192.0.2.1")
+                                .sharesAddress(true)),
+                routed("gateway.name", n -> n.gateway(g -> g.name("shared"))),
+                routed("gateway.namespace", n -> n.gateway(g -> g.name("shared").namespace("gateways"))),
+                routed(
+                        "gateway.sectionName",
+                        n -> n.gateway(g -> g.name("shared").sectionName("tls"))),
+                routed("ownRoutes", n -> n.ownRoutes(true)),
                 network("port", n -> n.port(16443)),
                 network("nodePort", n -> n.exposure(ExposureType.NODE_PORT).nodePort(30443)),
                 network("certSANs", n -> n.addCertSan("api.acme.example")),

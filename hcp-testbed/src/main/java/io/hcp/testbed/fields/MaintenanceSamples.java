@@ -1,5 +1,6 @@
 package io.hcp.testbed.fields;
 
+import io.hcp.api.model.AwakeHours;
 import io.hcp.api.model.KmsPlugin;
 import io.hcp.api.model.MaintenanceWindow;
 import io.hcp.api.model.Port;
@@ -9,12 +10,13 @@ import io.hcp.api.model.RotationPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Sample changes for the KMS plugin, the rotation policy and the maintenance window. These parts of the spec have
+ * Sample changes for the KMS plugin, the rotation policy, the maintenance window and the awake hours. These parts of the spec have
  * required fields, so each sample must set several fields together.
  */
 final class MaintenanceSamples {
@@ -48,7 +50,14 @@ final class MaintenanceSamples {
                                 window("days", w -> w.addDay(DayOfWeek.SUNDAY)),
                                 window("start", w -> {}),
                                 window("duration", w -> {}),
-                                window("timeZone", w -> w.timeZone("Europe/Berlin"))),
+                                window("timeZone", w -> w.timeZone("Europe/Berlin")),
+                                new FieldSample(
+                                        "spec.lifecycle.hibernated",
+                                        tenant -> tenant.withLifecycle(l -> l.hibernated(false))),
+                                hours("days", h -> h.days(EnumSet.allOf(DayOfWeek.class))),
+                                hours("start", h -> {}),
+                                hours("end", h -> {}),
+                                hours("timeZone", h -> h.timeZone("Europe/Berlin"))),
                         PodSamples.resources(
                                 "spec.controlPlane.kmsPlugin.",
                                 (tenant, amounts) -> withPlugin(tenant, p -> {
@@ -79,5 +88,13 @@ final class MaintenanceSamples {
                 "spec.lifecycle.maintenanceWindow." + field,
                 tenant -> tenant.withLifecycle(l ->
                         l.maintenanceWindow(w -> change.accept(w.start("02:00").duration(Duration.ofHours(4))))));
+    }
+
+    /** The hours cover the whole day, so that the tenant runs whenever the sample is applied. */
+    private static FieldSample hours(String field, Consumer<AwakeHours.Builder> change) {
+        return new FieldSample(
+                "spec.lifecycle.awakeHours." + field,
+                tenant -> tenant.withLifecycle(
+                        l -> l.awakeHours(h -> change.accept(h.start("07:00").end("07:00")))));
     }
 }

@@ -5,10 +5,13 @@ import static io.hcp.testbed.engine.Samples.NAME;
 import static io.hcp.testbed.engine.Samples.SOON;
 import static io.hcp.testbed.engine.Samples.failure;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.hcp.api.Condition;
+import io.hcp.api.ControlPlane;
 import io.hcp.api.ControlPlaneStatus;
+import io.hcp.api.TenantSummary;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.Component;
@@ -27,6 +30,9 @@ import io.hcp.testbed.fake.InMemoryControlPlanes;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -82,6 +88,49 @@ class MaintainedMachineTest {
         assertThat(engine.list(""))
                 .hasSize(2)
                 .allSatisfy(tenant -> assertThat(tenant.status().supervised()).isTrue());
+    }
+
+    @Test
+    void awakeHours_ofALocalTenant_stopAndStartItsProcesses() {
+        LocalTime now =
+                LocalTime.ofInstant(world.time().instant(), ZoneOffset.UTC).truncatedTo(ChronoUnit.MINUTES);
+        Samples.create(
+                world,
+                ACME.withLifecycle(
+                        l -> l.awakeHours(h -> h.start(now.plusMinutes(10).toString())
+                                .end(now.plusMinutes(5).toString()))));
+        maintainer.start();
+
+        pass(Duration.ofMinutes(7));
+        assertThat(status().hibernated()).isTrue();
+        assertThat(status().components().values())
+                .allMatch(component -> component.pid().isEmpty());
+
+        pass(Duration.ofMinutes(5));
+        assertThat(status().ready()).isTrue();
+    }
+
+    @Test
+    void hibernate_localTenant_appliesLaterChangesAndSleepsUntilWoken() {
+        Samples.create(world, ACME);
+        Samples.elsewhere(world, hcp -> {
+            hcp.hibernate(NAME).operation().orElseThrow().await(SOON);
+            assertThat(hcp.plan(NAME).isEmpty()).isTrue();
+            assertThatThrownBy(() -> hcp.get(NAME).orElseThrow().awaitReady(SOON))
+                    .hasMessageContaining("call wake");
+
+            ControlPlane changed = hcp.update(NAME, spec -> spec.withKubernetesVersion("1.37.2"));
+            changed.operation().orElseThrow().await(SOON);
+            assertThat(Samples.steps(changed.operation().orElseThrow().plan()))
+                    .contains("start kube-apiserver")
+                    .endsWith("hibernate");
+            assertThat(changed.status().hibernated()).isTrue();
+            assertThat(hcp.summaries(""))
+                    .extracting(TenantSummary::phase)
+                    .containsExactly(TenantSummary.Phase.HIBERNATED);
+
+            assertThat(hcp.wake(NAME).awaitReady(SOON).status().ready()).isTrue();
+        });
     }
 
     /** Crashes another process at a given call. */

@@ -31,6 +31,7 @@ import io.hcp.pki.LeafDefinition;
 import io.hcp.testbed.fake.FakeMachine;
 import io.hcp.testbed.fake.FakeWorld;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -175,7 +176,7 @@ final class FieldMatrix {
                             desired,
                             blueprint(TenantRecord.planned(desired, Optional.of(RECORD))),
                             observed(desired))
-                    .plan(PlanKind.APPLY)
+                    .plan(PlanKind.APPLY, Instant.EPOCH)
                     .plan();
         }
     }

@@ -12,6 +12,10 @@ tests:
       - {series: 'hcp_tenant_ready{tenant_namespace="ns", tenant="leaving"}', values: 0+0x60}
       - {series: 'hcp_tenant_version{tenant_namespace="ns", tenant="leaving"}', values: 1+0x60}
       - {series: 'hcp_tenant_phase{tenant_namespace="ns", tenant="leaving", phase="Deleting"}', values: 1+0x60}
+      - {series: 'hcp_tenant_hibernated{tenant_namespace="ns", tenant="acme"}', values: 0+0x60}
+      - {series: 'hcp_tenant_ready{tenant_namespace="ns", tenant="asleep"}', values: 0+0x60}
+      - {series: 'hcp_tenant_version{tenant_namespace="ns", tenant="asleep"}', values: 1+0x60}
+      - {series: 'hcp_tenant_hibernated{tenant_namespace="ns", tenant="asleep"}', values: 1+0x60}
     alert_rule_test:
       - {eval_time: 12m, alertname: TenantDown, exp_alerts: []}
       - eval_time: 13m
@@ -27,6 +31,7 @@ tests:
       - {series: 'hcp_tenant_phase{tenant_namespace="ns", tenant="acme", phase="Ready"}', values: 1+0x9 stale}
       - {series: 'hcp_tenant_phase{tenant_namespace="ns", tenant="acme", phase="Progressing"}', values: _x10 1+0x9 stale}
       - {series: 'hcp_tenant_phase{tenant_namespace="ns", tenant="acme", phase="Failed"}', values: _x20 1+0x40}
+      - {series: 'hcp_tenant_phase{tenant_namespace="ns", tenant="asleep", phase="Hibernated"}', values: 1+0x60}
     alert_rule_test:
       - {eval_time: 39m, alertname: TenantNotReconciled, exp_alerts: []}
       - eval_time: 40m

@@ -2,16 +2,20 @@ package io.hcp.testbed.fake;
 
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.Port;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Endpoints;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.usage.StoredSize;
 import io.hcp.pki.TenantPki;
 import io.hcp.testbed.fake.InsideTenants.Visit;
 import java.net.URI;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +36,7 @@ final class FakeEndpoints implements Endpoints {
 
     @Override
     public List<HttpAnswer> read(URI server, TenantPki authorities, List<String> paths) {
-        return cluster.read(() -> tenant(server.getHost())
+        return cluster.read(() -> tenant(server)
                 .filter(tenant -> !isService(server.getHost()) || !inside().isCutOff(tenant))
                 .filter(tenant ->
                         inside().visit(new Visit(tenant, world().time().instant(), paths.size())))
@@ -70,7 +74,13 @@ final class FakeEndpoints implements Endpoints {
         return world().inside();
     }
 
-    private Optional<String> tenant(String host) {
+    @Override
+    public Optional<X509Certificate> certificate(String hostname, int port) {
+        return cluster.read(() -> new FakeGateway(world()).certificate(hostname));
+    }
+
+    private Optional<String> tenant(URI server) {
+        String host = server.getHost();
         return world().list(Kind.SERVICE, Map.of()).stream()
                 .filter(service ->
                         service.text("spec", "clusterIP").filter(host::equals).isPresent()
@@ -78,8 +88,11 @@ final class FakeEndpoints implements Endpoints {
                                 || (isAllowed(service)
                                         && service.objects("status", "loadBalancer", "ingress").stream()
                                                 .anyMatch(point -> host.equals(point.get("ip")))))
+                // Of several Services at one address, the one with the port comes first.
+                .sorted(Comparator.comparing(service -> !new ServiceView(service).hasPort(new Port(server.getPort()))))
                 .flatMap(service -> service.label(ObjectMetadata.TENANT_LABEL).stream())
-                .findFirst();
+                .findFirst()
+                .or(() -> new FakeGateway(world()).tenant(host));
     }
 
     private static boolean isService(String host) {

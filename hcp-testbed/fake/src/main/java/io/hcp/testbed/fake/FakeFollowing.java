@@ -138,7 +138,7 @@ final class FakeFollowing {
 
     private static boolean isOfTenants(ClusterObject object) {
         return object.kind().equals(Kind.TENANT)
-                || ((Kind.OWNED.contains(object.kind()) || object.kind().equals(Kind.NETWORK_POLICY))
+                || ((Kind.OWNED.contains(object.kind()) || Kind.OPTIONAL.contains(object.kind()))
                         && object.label(ObjectMetadata.TENANT_LABEL).isPresent());
     }
 }

@@ -385,7 +385,8 @@ public final class FakeUnderCluster implements UnderCluster {
     @Override
     public Following follow(Watcher watcher) {
         followed.addAll(Kind.OWNED);
-        followed.addAll(List.of(Kind.TENANT, Kind.NETWORK_POLICY));
+        followed.addAll(Kind.OPTIONAL);
+        followed.add(Kind.TENANT);
         return following.begin(watcher);
     }
 

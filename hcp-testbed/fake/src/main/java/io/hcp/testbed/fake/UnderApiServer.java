@@ -93,7 +93,8 @@ final class UnderApiServer {
     }
 
     private ClusterObject put(UnderEntries.Entry entry) {
-        ClusterObject stored = pruned(entry.live()).with(Long.toString(entries.next()), "metadata", "resourceVersion");
+        ClusterObject stored = FakeGateway.withStatus(pruned(entry.live()))
+                .with(Long.toString(entries.next()), "metadata", "resourceVersion");
         entries.put(new UnderEntries.Entry(stored, entry.ours(), entry.others()));
         return stored;
     }
@@ -131,7 +132,8 @@ final class UnderApiServer {
         Map<String, Object> own = UnderFields.withoutIdentity(fields.tree());
         Map<String, Object> merged =
                 UnderFields.merge(before.live().tree(), own, ours ? before.ours() : before.others());
-        ClusterObject all = UnderServices.withNodePortsOf(before.live(), new ClusterObject(fields.kind(), merged));
+        ClusterObject all = UnderServices.withSharedPorts(
+                UnderServices.withNodePortsOf(before.live(), new ClusterObject(fields.kind(), merged)), entries);
         requireNoNewFinalizers(before.live(), all);
         ClusterObject next = admission.apply(ours ? UnderFields.managed(all, own) : all);
         UnderStatefulSets.requireMutable(before.live(), next);

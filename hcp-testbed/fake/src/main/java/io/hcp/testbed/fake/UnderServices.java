@@ -10,6 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
 
 /**
  * Assigns addresses and node ports to the Services of an {@link UnderWorld}. Not thread-safe: the {@code UnderWorld}
@@ -19,6 +23,8 @@ public final class UnderServices {
     private static final String SPEC = "spec";
     private static final String LOAD_BALANCER = "LoadBalancer";
     private static final String NODE_PORT = "NodePort";
+
+    private static final long FIRST_SHARED_PORT = 30_500;
 
     private final UnderEntries entries;
     private List<String> points = List.of("192.0.2.%d");
@@ -46,12 +52,13 @@ public final class UnderServices {
     }
 
     /** Validates a Service, and fills in the fields that the cluster assigns on creation. */
-    ClusterObject defaults(ClusterObject service) {
+    ClusterObject defaults(ClusterObject requested) {
+        ClusterObject service = withSharedPorts(requested, entries);
+        service.parts(SPEC, "ports").stream()
+                .map(port -> port.number("nodePort"))
+                .filter(port -> port != 0)
+                .forEach(port -> requireFree(service, port));
         if (service.text(SPEC, "clusterIP").isPresent()) {
-            service.objects(SPEC, "ports").stream()
-                    .map(port -> port.get("nodePort"))
-                    .filter(Number.class::isInstance)
-                    .forEach(port -> requireOfNodes(service, ((Number) port).longValue()));
             boolean requestsAddress = isBalanced(service)
                     && service.text(SPEC, "loadBalancerIP").isPresent()
                     && service.object("status").isEmpty();
@@ -66,6 +73,44 @@ public final class UnderServices {
                 + (balanced ? 1 : 101);
         ClusterObject addressed = withNodePorts(service, number).with("10.96.1." + number, SPEC, "clusterIP");
         return balanced ? addressed.with(ingress(service, number), "status", "loadBalancer", "ingress") : addressed;
+    }
+
+    /** Allocates the node ports of a load balancer that asks for them explicitly. Those of others are not simulated. */
+    static ClusterObject withSharedPorts(ClusterObject service, UnderEntries entries) {
+        if (!Boolean.TRUE.equals(service.object(SPEC).get("allocateLoadBalancerNodePorts"))) {
+            return service;
+        }
+        Set<Long> taken = new TreeSet<>(nodePorts(service));
+        entries.all(Kind.SERVICE).forEach(other -> taken.addAll(nodePorts(other)));
+        PrimitiveIterator.OfLong free = LongStream.iterate(FIRST_SHARED_PORT, port -> port + 1)
+                .filter(port -> !taken.contains(port))
+                .iterator();
+        return service.with(
+                service.parts(SPEC, "ports").stream()
+                        .map(port -> port.number("nodePort") == 0 ? port.with(free.nextLong(), "nodePort") : port)
+                        .map(ClusterObject::tree)
+                        .toList(),
+                SPEC,
+                "ports");
+    }
+
+    private static List<Long> nodePorts(ClusterObject service) {
+        return service.parts(SPEC, "ports").stream()
+                .map(port -> port.number("nodePort"))
+                .toList();
+    }
+
+    private void requireFree(ClusterObject service, long port) {
+        requireOfNodes(service, port);
+        if (entries.all(Kind.SERVICE).stream()
+                .anyMatch(other ->
+                        !other.name().equals(service.name()) && nodePorts(other).contains(port))) {
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "%s is invalid: spec.ports[0].nodePort: Invalid value: %d: provided port is already allocated"
+                            .formatted(service, port),
+                    "correct the value");
+        }
     }
 
     private static boolean isBalanced(ClusterObject service) {

@@ -201,13 +201,14 @@ public record PodTopology(String etcdService, String namespace, IpAddress endpoi
     @Override
     public URI servedApi(BlueprintInput input) {
         NetworkProfile network = input.tenant().networkProfile();
-        boolean chosenByNodes =
-                network.exposure().filter(ExposureType.NODE_PORT::equals).isPresent();
-        int port = network.port()
-                .filter(chosen -> !chosenByNodes)
-                .map(Port::number)
-                .orElse(PORTS.apiServer());
-        return URI.create("https://" + input.tenant().name() + ":" + port);
+        return URI.create("https://" + input.tenant().name() + ":" + servicePort(network));
+    }
+
+    /** Returns the port of the API servers' Service. It is not the clients' port if they come through nodes or a proxy. */
+    public static int servicePort(NetworkProfile network) {
+        boolean isOfOthers =
+                network.exposure().filter(ExposureType.NODE_PORT::equals).isPresent() || network.isRoutedByName();
+        return network.port().filter(any -> !isOfOthers).map(Port::number).orElse(PORTS.apiServer());
     }
 
     @Override

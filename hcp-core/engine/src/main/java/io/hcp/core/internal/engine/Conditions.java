@@ -20,6 +20,16 @@ public final class Conditions {
         if (health.deleting()) {
             return new Condition(Condition.READY, Status.FALSE, "Deleting", "the tenant is being deleted");
         }
+        Optional<Condition> asleep = health.conditions().stream()
+                .filter(condition -> condition.type().equals(Condition.HIBERNATED) && condition.status() == Status.TRUE)
+                .findFirst();
+        if (asleep.isPresent()) {
+            return new Condition(
+                    Condition.READY,
+                    Status.FALSE,
+                    asleep.get().reason(),
+                    asleep.get().message());
+        }
         String threats =
                 health.threats().stream().map(threat -> "; warning: " + threat).collect(Collectors.joining());
         return health.waitingFor().isEmpty()

@@ -65,13 +65,16 @@ record PolledDirectory(EngineBackend backend) implements TenantDirectory {
         Phase phase = health.deleting()
                 ? Phase.DELETING
                 : last.map(PolledDirectory::phase).orElse(Phase.PENDING);
+        boolean hibernates = health.conditions().stream()
+                .anyMatch(condition ->
+                        condition.type().equals(Condition.HIBERNATED) && condition.status() == Condition.Status.TRUE);
         int replicas = spec.controlPlane().replicas().orElse(1);
         return new TenantSummary(
                 Optional.empty(),
                 spec.name(),
                 spec.labels(),
                 spec.annotations(),
-                phase,
+                phase == Phase.READY && hibernates ? Phase.HIBERNATED : phase,
                 serves,
                 phase == Phase.READY,
                 last.flatMap(PolledDirectory::step),

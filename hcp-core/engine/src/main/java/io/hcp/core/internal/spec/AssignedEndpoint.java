@@ -66,7 +66,7 @@ public final class AssignedEndpoint {
                     .withDnsServiceIps(planned.dnsServiceIps());
         }
         boolean nodePort =
-                planned.exposure().filter(ExposureType.NODE_PORT::equals).isPresent();
+                planned.exposure().filter(ExposureType.NODE_PORT::equals).isPresent() || planned.sharesAddress();
         return nodePort && planned.port().isEmpty() ? network.withPort(planned.port()) : network;
     }
 }

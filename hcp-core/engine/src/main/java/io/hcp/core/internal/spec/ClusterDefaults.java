@@ -16,6 +16,7 @@ import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.StorageProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.value.EtcdQuota;
+import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
 import java.util.Comparator;
@@ -101,13 +102,30 @@ public final class ClusterDefaults {
                         controlPlane(desired.controlPlane(), stored.map(TenantControlPlane::controlPlane), requests))
                 .withNetworkProfile(network(desired.networkProfile(), stored.map(TenantControlPlane::networkProfile)))
                 .withDataStore(dataStore(desired.dataStore(), stored.map(TenantControlPlane::dataStore), requests));
-        return SpecDefaults.resolve(completed, stored);
+        TenantControlPlane resolved = SpecDefaults.resolve(completed, stored);
+        return resolved.networkProfile().isRoutedByName()
+                ? resolved.withNetworkProfile(
+                        routed(resolved.networkProfile(), stored.map(TenantControlPlane::networkProfile)))
+                : resolved;
+    }
+
+    /** Gives a tenant behind a proxy the address of the {@link NodeProxy}, in place of the one that it had before. */
+    private static NetworkProfile routed(NetworkProfile network, Optional<NetworkProfile> stored) {
+        boolean isOutdated = network.address().equals(stored.flatMap(NetworkProfile::address))
+                && network.address()
+                        .filter(NodeProxy.FOR_CHOSEN_NAMES::contains)
+                        .isEmpty();
+        return NodeProxy.addressed(isOutdated ? network.withAddress(Optional.empty()) : network, true);
     }
 
     private static NetworkProfile network(NetworkProfile desired, Optional<NetworkProfile> stored) {
         NetworkProfile exposed = desired.withExposure(desired.exposure()
-                .or(() -> stored.flatMap(NetworkProfile::exposure))
-                .orElse(ExposureType.LOAD_BALANCER));
+                        .or(() -> Optional.of(ExposureType.CLUSTER_IP).filter(any -> desired.isRoutedByName()))
+                        .or(() -> stored.flatMap(NetworkProfile::exposure))
+                        .orElse(ExposureType.LOAD_BALANCER))
+                .withPort(desired.port()
+                        .or(() -> stored.filter(before -> before.sharesAddress() && desired.sharesAddress())
+                                .flatMap(NetworkProfile::port)));
         NetworkProfile restricted = exposed.withEgressPolicy(
                         exposed.egressPolicy().or(() -> stored.flatMap(NetworkProfile::egressPolicy)))
                 .withUnderClusterCidrs(

@@ -177,6 +177,20 @@ public final class SpecDefaults {
      */
     private static AddonsProfile addons(TenantControlPlane tenant, Optional<TenantControlPlane> stored) {
         AddonsProfile desired = tenant.addons();
+        NetworkProfile network = tenant.networkProfile();
+        if (network.isRoutedByName()) {
+            // Konnectivity has a name that is derived from the API server's, at the same port.
+            return desired.withKonnectivityAddress(Optional.empty())
+                    .withKonnectivityHostname(Optional.empty())
+                    .withKonnectivityPort(Optional.empty());
+        }
+        if (desired.konnectivity() && network.sharesAddress()) {
+            return located(
+                            desired,
+                            stored.filter(before -> before.networkProfile().sharesAddress()))
+                    .withKonnectivityAddress(Optional.empty())
+                    .withKonnectivityHostname(Optional.empty());
+        }
         if (desired.konnectivity() && desired.konnectivitySharesService()) {
             // Konnectivity uses the API server's address in this case.
             desired = desired.withKonnectivityAddress(Optional.empty()).withKonnectivityHostname(Optional.empty());

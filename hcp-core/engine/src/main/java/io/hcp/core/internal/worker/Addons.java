@@ -96,7 +96,9 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
                 TunnelAgents.variant(TunnelServer.addons(tenant), Images.konnectivityAgent(tenant), revision)
                         + agent().variant();
             case KUBELETS -> tenant.kubernetesVersion().minorVersion();
-            case NODE_PROXY -> Images.haproxy(tenant) + "@" + nodeAddress();
+            case NODE_PROXY ->
+                Images.haproxy(tenant) + "@" + nodeAddress()
+                        + (tenant.networkProfile().isRoutedByName() ? "+tls" : "");
         };
     }
 
@@ -168,7 +170,15 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
         values.put("node-address", nodeAddress());
         values.put("node-port", String.valueOf(NodeProxy.PORT));
         values.put("node-family", nodeAddress().contains(":") ? "ipv6" : "ipv4");
-        values.put("server-host", UrlAuthority.of(server).host());
+        // Pods send no server name, so their TLS is wrapped in a second one that has a name. The inner one
+        // authenticates.
+        Optional<String> routed = tenant.networkProfile().podsHostname();
+        values.put(
+                "server-options",
+                "init-addr last,libc,none"
+                        + routed.map(name -> " ssl verify none sni str(" + name + ")")
+                                .orElse(""));
+        values.put("server-host", routed.orElseGet(() -> UrlAuthority.of(server).host()));
         values.put("server-port", String.valueOf(UrlAuthority.of(server).port()));
         if (addon == Addon.COREDNS) {
             return Template.read(addon.title(), values).stream()

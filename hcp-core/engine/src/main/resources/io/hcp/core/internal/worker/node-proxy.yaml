@@ -39,7 +39,7 @@ data:
       bind "$ADDRESS:${node-port}"
       # A name may have several addresses. One that does not answer is followed by another.
       option redispatch 1
-      server-template api 8 "$SERVER:$PORT" resolvers node resolve-prefer "$FAMILY" init-addr last,libc,none
+      server-template api 8 "$SERVER:$PORT" resolvers node resolve-prefer "$FAMILY" ${server-options}
     frontend health
       mode http
       bind "$ADDRESS:8135"

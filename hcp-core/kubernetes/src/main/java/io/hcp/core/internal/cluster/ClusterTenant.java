@@ -30,6 +30,7 @@ import io.hcp.core.internal.gateway.TenantAdoption;
 import io.hcp.core.internal.gateway.TenantRotation;
 import io.hcp.core.internal.gateway.TenantUpgrade;
 import io.hcp.core.internal.snapshot.SnapshotSource;
+import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.usage.TenantSample;
 import io.hcp.core.internal.worker.JoinCheck;
 import io.hcp.core.internal.worker.JoinTokenResources;
@@ -228,7 +229,9 @@ final class ClusterTenant implements EngineTenant {
 
     @Override
     public void awaitReady(Duration limit) {
+        long deadline = base.time.nanoTime() + Time.nanos(limit);
         base.apiServers.awaitReady(limit);
+        features.routed.await(base.resource.record().spec(), base.time, deadline);
     }
 
     @Override

@@ -123,9 +123,12 @@ record FallbackPlanning(
                     "correct spec.controlPlane, or fix the cause and reconcile the tenant");
         });
         return new RequestedChanges(
-                requested.rotation().andThen(plan -> plan.add(report, "the new spec.controlPlane is not applied")),
-                requested.position(),
-                requested.upgrade());
+                        requested
+                                .rotation()
+                                .andThen(plan -> plan.add(report, "the new spec.controlPlane is not applied")),
+                        requested.position(),
+                        requested.upgrade())
+                .withSleep(requested.sleep());
     }
 
     private Optional<ClusterPlan> plan(

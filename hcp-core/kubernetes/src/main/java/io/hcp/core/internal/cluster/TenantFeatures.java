@@ -36,6 +36,9 @@ import io.hcp.core.internal.cluster.endpoint.BalancerWait;
 import io.hcp.core.internal.cluster.endpoint.EgressChoice;
 import io.hcp.core.internal.cluster.endpoint.EndpointPlanner;
 import io.hcp.core.internal.cluster.endpoint.EndpointSteps;
+import io.hcp.core.internal.cluster.endpoint.FreeEndpoint;
+import io.hcp.core.internal.cluster.endpoint.RouteSteps;
+import io.hcp.core.internal.cluster.endpoint.RoutedNames;
 import io.hcp.core.internal.cluster.etcd.EmptyEtcd;
 import io.hcp.core.internal.cluster.etcd.EtcdConnections;
 import io.hcp.core.internal.cluster.etcd.EtcdPlanner;
@@ -46,6 +49,8 @@ import io.hcp.core.internal.cluster.etcd.MemberReadiness;
 import io.hcp.core.internal.cluster.etcd.StrandedMembers;
 import io.hcp.core.internal.cluster.etcd.VolumeSteps;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
+import io.hcp.core.internal.cluster.hibernation.HibernationPlanner;
+import io.hcp.core.internal.cluster.hibernation.HibernationSteps;
 import io.hcp.core.internal.cluster.manifests.ManifestSteps;
 import io.hcp.core.internal.cluster.members.EtcdRoll;
 import io.hcp.core.internal.cluster.members.MemberJoin;
@@ -107,6 +112,7 @@ final class TenantFeatures implements ManagedTenant {
     final CertificateStatus certificateStatus;
     final CertificateRenewal renewal;
     final TenantProbe probe;
+    final RoutedNames routed;
     final TenantPlanning planning;
     final FallbackPlanning fallback;
     final RestorePlanner restore;
@@ -132,7 +138,13 @@ final class TenantFeatures implements ManagedTenant {
         var certificates = new CertificateSteps(b.renderer, b.certificates, certificateStatus, b.journal, b.clock);
         var exposure = new SecretExposure(b.cluster, b.resource, b.cache, b.workloads, b.status);
 
-        var endpoint = new EndpointSteps(b.objects, b.renderer, b.journal, new BalancerWait(b.objects, b.journal));
+        routed = new RoutedNames(b.cluster, b.names, b.certificates);
+        var endpoint = new EndpointSteps(
+                b.objects,
+                b.renderer,
+                b.journal,
+                new BalancerWait(b.objects, b.journal),
+                new RouteSteps(b.objects, b.time, b.cache, b.renderer, b.journal, routed));
         credentials = new TenantCredentials(b.objects, b.resource, b.apiServers);
         var manifests = new ManifestSteps(b.objects, b.time, b.resource, b.journal, b.apiServers, b.cache.newValue());
         var quota = new QuotaSteps(
@@ -186,7 +198,11 @@ final class TenantFeatures implements ManagedTenant {
         var provisioner = new Provisioner(
                 b.changes,
                 new SpecReferences(
-                        new NamedCertificates(b.cluster, provided), new ContainerSecrets(b.cluster), provided, b.clock),
+                        new NamedCertificates(b.cluster, provided),
+                        new ContainerSecrets(b.cluster),
+                        provided,
+                        new FreeEndpoint(b.objects, b.cache, routed),
+                        b.clock),
                 inspector,
                 new TenantObserver(
                         b.workloads, b.certificates, b.renderer, b.drift, b.stores, b.journal, etcd.stranded(), spread),
@@ -232,8 +248,19 @@ final class TenantFeatures implements ManagedTenant {
                         new MoveSteps(b.clock, b.reader, connections, pods, certificates, b.journal),
                         new FailureSteps(b.resource, b.changes, copies),
                         planner.readiness()));
+        var hibernation =
+                new HibernationPlanner(b.clock, b.reader, rotations, new HibernationSteps(b.clock, b.reader, pods));
         planning = new TenantPlanning(
-                b.resource, b.reader, resolver, provisioner, rotations, upgrades, moves, deletion, adopter);
+                b.resource,
+                b.reader,
+                resolver,
+                provisioner,
+                rotations,
+                upgrades,
+                moves,
+                hibernation,
+                deletion,
+                adopter);
         fallback = new FallbackPlanning(planning, b.resource, b.reader, upgrades.operations(), b.changes, b.journal);
         rotation = new ClusterRotation(
                 b.cluster,
@@ -254,6 +281,7 @@ final class TenantFeatures implements ManagedTenant {
                 resolver,
                 provisioner,
                 deletion.steps(),
+                hibernation,
                 new RestoreSteps(
                         b.clock,
                         b.resource,
@@ -279,8 +307,9 @@ final class TenantFeatures implements ManagedTenant {
 
         conditions = new TenantConditions(
                 data, b.status, probe, certificateStatus, exposure, kms, members, store, spread, b.cache);
-        health = new TenantHealthCheck(b.cluster, b.time, b.resource, b.workloads, b.apiServers);
-        monitor = new TenantMonitor(b.resource, b.cache, b.changes, b.journal, b.certificates, inspector, rotations);
+        health = new TenantHealthCheck(b.cluster, b.time, b.resource, b.workloads, b.apiServers, routed);
+        monitor = new TenantMonitor(
+                b.resource, b.cache, b.changes, b.journal, b.certificates, inspector, rotations, hibernation);
     }
 
     private static EtcdSteps etcd(TenantBase b, EtcdConnections connections) {

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.adoption.Adopter;
 import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.deletion.DeletionPlanner;
+import io.hcp.core.internal.cluster.hibernation.HibernationPlanner;
 import io.hcp.core.internal.cluster.move.MoveObserver;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
@@ -43,6 +44,7 @@ record TenantPlanning(
         RotationPlanner rotation,
         UpgradeObserver upgrade,
         MoveObserver move,
+        HibernationPlanner hibernation,
         DeletionPlanner deletion,
         Adopter adopter) {
     ClusterPlan toApply(Function<Optional<TenantControlPlane>, TenantControlPlane> desired) {
@@ -109,12 +111,13 @@ record TenantPlanning(
     }
 
     /**
-     * Returns the key rotation and the upgrade that the plan must continue. Only a reconcile continues a rotation; an
+     * Returns the key rotation, the upgrade and the change of hibernation for a plan. Only a reconcile continues a rotation; an
      * apply does not.
      */
     private RequestedChanges requested(PlanKind kind, TenantControlPlane spec, StoredTenant stored) {
-        return (kind == PlanKind.APPLY ? RequestedChanges.NONE : rotation.pending(stored))
+        RequestedChanges changes = (kind == PlanKind.APPLY ? RequestedChanges.NONE : rotation.pending(stored))
                 .withUpgrade(upgrade.pending(kind, stored.located(spec), stored));
+        return changes.withSleep(hibernation.pending(spec, stored, changes));
     }
 
     ClusterPlan toReconcile(StoredTenant stored) {
@@ -137,7 +140,11 @@ record TenantPlanning(
         TenantControlPlane spec = stored.resource().orElseGet(resource::require).spec();
         return provisioner
                 .planAccepted(
-                        spec, stored, rotation.of(state).withUpgrade(upgrade.pending(PlanKind.RECONCILE, spec, stored)))
+                        spec,
+                        stored,
+                        rotation.of(state)
+                                .withUpgrade(upgrade.pending(PlanKind.RECONCILE, spec, stored))
+                                .withSleep(hibernation.awake(stored)))
                 .plan();
     }
     /**

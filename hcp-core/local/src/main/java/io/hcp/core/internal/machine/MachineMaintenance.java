@@ -11,6 +11,7 @@ import io.hcp.core.internal.maintain.MaintainedBackend;
 import io.hcp.core.internal.maintain.MaintenancePace;
 import io.hcp.core.internal.maintain.RequestHandler;
 import io.hcp.core.internal.maintain.TenantListener;
+import io.hcp.core.internal.spec.value.SleepTimes;
 import io.hcp.core.internal.threads.DaemonThreads;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -210,8 +212,14 @@ final class MachineMaintenance implements MaintainedBackend, AutoCloseable {
         @Override
         public Optional<Instant> due(String tenant) {
             try {
-                return backend.tenant(tenant).certificates().stream()
-                        .map(TenantCertificate::renewal)
+                EngineTenant engineTenant = backend.tenant(tenant);
+                // The awake hours may have started or ended during the reconcile that has just finished.
+                Instant planned = time().instant().minus(Duration.ofMinutes(5));
+                Optional<Instant> hibernation =
+                        engineTenant.description().flatMap(spec -> new SleepTimes(spec).nextChange(planned));
+                return Stream.concat(
+                                engineTenant.certificates().stream().map(TenantCertificate::renewal),
+                                Stream.of(hibernation))
                         .flatMap(Optional::stream)
                         .min(Comparator.naturalOrder());
             } catch (HcpException e) {

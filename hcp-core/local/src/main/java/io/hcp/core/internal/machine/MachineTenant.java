@@ -46,6 +46,7 @@ import io.hcp.core.internal.machine.snapshot.RestorePlanner;
 import io.hcp.core.internal.machine.snapshot.RestoreSteps;
 import io.hcp.core.internal.machine.state.MachineAddons;
 import io.hcp.core.internal.machine.state.MachineBlueprint;
+import io.hcp.core.internal.machine.state.MachineHibernation;
 import io.hcp.core.internal.machine.state.Observation;
 import io.hcp.core.internal.machine.state.ObservedMachineTenant;
 import io.hcp.core.internal.machine.state.Readiness;
@@ -53,6 +54,7 @@ import io.hcp.core.internal.machine.state.RecordEditor;
 import io.hcp.core.internal.machine.state.RecoveredEncryption;
 import io.hcp.core.internal.machine.step.LocalStep;
 import io.hcp.core.internal.machine.step.StepContext;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.Restoration;
 import io.hcp.core.internal.snapshot.SnapshotSource;
@@ -183,7 +185,8 @@ final class MachineTenant implements EngineTenant {
         boolean replaces = known.isEmpty() && observed.pkiPresent() && observed.datastorePresent();
         Blueprint blueprint =
                 blueprint(replaces ? new RecoveredEncryption(gateways.encryptionKeys()).addTo(planned) : planned);
-        return prepared(new ProvisioningPlanner(provisioning, processes, desired, blueprint, observed).plan(kind));
+        return prepared(new ProvisioningPlanner(provisioning, processes, desired, blueprint, observed)
+                .plan(kind, time.instant()));
     }
 
     private PreparedPlan planReconcile() {
@@ -251,6 +254,9 @@ final class MachineTenant implements EngineTenant {
 
     @Override
     public TenantSnapshot snapshot(OutputStream target, String recipient) throws IOException {
+        if (records.require().spec().dataStore().name().isEmpty()) {
+            requireAwake();
+        }
         return snapshots.take(target, recipient);
     }
 
@@ -335,6 +341,7 @@ final class MachineTenant implements EngineTenant {
                             answers.ready().contains(component),
                             gateways.processes().restarts(component)));
         }
+        Optional<Condition> hibernation = hibernation(recorded);
         boolean supervised =
                 gateways.processes().watchesAll(blueprint.components().keySet());
         return new TenantHealth(
@@ -343,8 +350,8 @@ final class MachineTenant implements EngineTenant {
                 recorded.deleting(),
                 supervised,
                 Stream.of(
-                                Optional.of(Conditions.maintained(supervised)),
-                                tunnel(recorded),
+                                hibernation.or(() -> Optional.of(Conditions.maintained(supervised))),
+                                tunnel(recorded).filter(any -> hibernation.isEmpty()),
                                 SpecValidCondition.of(recorded.spec(), LocalRules.ALL),
                                 observation
                                         .space(recorded)
@@ -353,6 +360,10 @@ final class MachineTenant implements EngineTenant {
                         .flatMap(Optional::stream)
                         .toList(),
                 components);
+    }
+
+    private Optional<Condition> hibernation(TenantRecord tenant) {
+        return new MachineHibernation(gateways.processes(), time).condition(tenant);
     }
 
     private Optional<Condition> tunnel(TenantRecord tenant) {
@@ -383,7 +394,14 @@ final class MachineTenant implements EngineTenant {
 
     @Override
     public void awaitReady(Duration limit) {
+        requireAwake();
         new Readiness(name, gateways.api(), time).await(blueprint(records.require()), limit);
+    }
+
+    private void requireAwake() {
+        if (hibernation(records.require()).isPresent()) {
+            throw HibernationTexts.needsWaking(name);
+        }
     }
 
     @Override
@@ -403,6 +421,7 @@ final class MachineTenant implements EngineTenant {
 
     @Override
     public void write(List<TenantObject> objects) {
+        requireAwake();
         gateways.api().write(endpoint(), objects);
     }
 

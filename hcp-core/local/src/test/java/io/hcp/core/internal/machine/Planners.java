@@ -25,6 +25,7 @@ import io.hcp.core.internal.machine.state.RecordEditor;
 import io.hcp.core.internal.time.Time;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -49,7 +50,7 @@ final class Planners {
     static Plan apply(PlanKind kind, TenantControlPlane desired, Blueprint blueprint, ObservedMachineTenant observed) {
         ProvisioningSteps steps = new ProvisioningSteps(MACHINE, GATEWAYS, RECORDS, TIME);
         return new ProvisioningPlanner(steps, PROCESSES, desired, blueprint, observed)
-                .plan(kind)
+                .plan(kind, Instant.EPOCH)
                 .plan();
     }
 

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.spec.form;
 
+import io.hcp.api.model.AwakeHours;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.LifecycleProfile;
 import io.hcp.api.model.MaintenanceWindow;
@@ -43,6 +44,35 @@ final class LifecycleSchema {
                             MaintenanceWindow::timeZone,
                             (b, zone) -> b.timeZone(zone))));
 
+    static final ObjectCodec<AwakeHours, AwakeHours.Builder> AWAKE_HOURS = new ObjectCodec<>(
+            AwakeHours::builder,
+            AwakeHours.Builder::build,
+            List.of(
+                    Field.collection(
+                            "days",
+                            "Days of the week on which the tenant wakes. Defaults to every day.",
+                            CollectionCodecs.set(Codecs.oneOf(DayOfWeek.values())),
+                            AwakeHours::days,
+                            (b, days) -> b.days(days)),
+                    Field.required(
+                            "start",
+                            "Time of day at which the tenant wakes, for example 07:00.",
+                            Codecs.text(Schema.text(MaintenanceTimes.START, 5)),
+                            AwakeHours::start,
+                            (b, start) -> b.start(start)),
+                    Field.required(
+                            "end",
+                            "Time of day at which the tenant falls asleep. If it is not after start, it is on the next day.",
+                            Codecs.text(Schema.text(MaintenanceTimes.START, 5)),
+                            AwakeHours::end,
+                            (b, end) -> b.end(end)),
+                    Field.optional(
+                            "timeZone",
+                            "IANA time zone of the days and times, for example Europe/Berlin. Defaults to UTC.",
+                            Codecs.TEXT,
+                            AwakeHours::timeZone,
+                            (b, zone) -> b.timeZone(zone))));
+
     static final ObjectCodec<LifecycleProfile, LifecycleProfile.Builder> LIFECYCLE = new ObjectCodec<>(
             LifecycleProfile::builder,
             LifecycleProfile.Builder::build,
@@ -74,7 +104,19 @@ final class LifecycleSchema {
                             "ignoreKubeletSkew",
                             "Allows kubernetes.version to rise although kubelets would then be more than three minor versions behind.",
                             LifecycleProfile::ignoreKubeletSkew,
-                            (b, ignore) -> b.ignoreKubeletSkew(ignore))));
+                            (b, ignore) -> b.ignoreKubeletSkew(ignore)),
+                    Field.optional(
+                            "hibernated",
+                            "If true, none of the tenant's components run, and its address, data and keys stay. Both values override awakeHours.",
+                            Codecs.BOOLEAN,
+                            LifecycleProfile::hibernated,
+                            (b, hibernated) -> b.hibernated(hibernated)),
+                    Field.optional(
+                            "awakeHours",
+                            "Hours in which the tenant runs. It hibernates at all other times.",
+                            AWAKE_HOURS,
+                            LifecycleProfile::awakeHours,
+                            (b, hours) -> b.awakeHours(hours))));
 
     private LifecycleSchema() {}
 }

@@ -9,6 +9,7 @@ import io.hcp.api.model.AuditPolicy;
 import io.hcp.api.model.AuditResources;
 import io.hcp.api.model.AuditRule;
 import io.hcp.api.model.AuthorizationWebhook;
+import io.hcp.api.model.AwakeHours;
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.ClaimMapping;
 import io.hcp.api.model.CloudNativePg;
@@ -28,6 +29,7 @@ import io.hcp.api.model.EnvironmentSource;
 import io.hcp.api.model.EnvironmentVariable;
 import io.hcp.api.model.EtcdProfile;
 import io.hcp.api.model.ExtraMapping;
+import io.hcp.api.model.GatewayReference;
 import io.hcp.api.model.HttpProbe;
 import io.hcp.api.model.ImageOverride;
 import io.hcp.api.model.IpAddress;
@@ -163,6 +165,8 @@ public final class ModelCodecs {
             entry(LifecycleProfile.class, LifecycleSchema.LIFECYCLE),
             entry(ListeningPort.class, ContainerSchemas.PORT),
             entry(MaintenanceWindow.class, LifecycleSchema.WINDOW),
+            entry(AwakeHours.class, LifecycleSchema.AWAKE_HOURS),
+            entry(GatewayReference.class, NetworkSchema.GATEWAY),
             entry(ManifestSource.class, AddonsSchema.MANIFESTS),
             entry(Mount.class, VolumeSchemas.MOUNT),
             entry(NetworkProfile.class, NetworkSchema.NETWORK),

@@ -4,6 +4,7 @@ import io.hcp.api.model.Cidr;
 import io.hcp.api.model.EgressPolicy;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.ExternalTrafficPolicy;
+import io.hcp.api.model.GatewayReference;
 import io.hcp.api.model.IpFamily;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.core.internal.spec.codec.Codec;
@@ -12,6 +13,7 @@ import io.hcp.core.internal.spec.codec.CollectionCodecs;
 import io.hcp.core.internal.spec.codec.Field;
 import io.hcp.core.internal.spec.codec.ObjectCodec;
 import io.hcp.core.internal.spec.codec.Schema;
+import io.hcp.core.internal.spec.value.NodeProxy;
 import java.util.List;
 
 /** The fields of {@code spec.networkProfile}. */
@@ -28,6 +30,29 @@ final class NetworkSchema {
                             "self.size() < 2 || !self.all(c, isCIDR(c)) ||"
                                     + " cidr(self[0]).ip().family() != cidr(self[1]).ip().family()",
                             "use one CIDR, or one per IP family"));
+
+    static final ObjectCodec<GatewayReference, GatewayReference.Builder> GATEWAY = new ObjectCodec<>(
+            GatewayReference::builder,
+            GatewayReference.Builder::build,
+            List.of(
+                    Field.required(
+                            "name",
+                            "Name of the Gateway.",
+                            Codecs.text(Schema.subdomain()),
+                            GatewayReference::name,
+                            (b, name) -> b.name(name)),
+                    Field.optional(
+                            "namespace",
+                            "Namespace of the Gateway. Defaults to the tenant's namespace.",
+                            Codecs.text(Schema.subdomain()),
+                            GatewayReference::namespace,
+                            (b, name) -> b.namespace(name)),
+                    Field.optional(
+                            "sectionName",
+                            "Name of the listener. Defaults to all listeners that accept the tenant's names.",
+                            Codecs.text(Schema.subdomain()),
+                            GatewayReference::sectionName,
+                            (b, name) -> b.sectionName(name))));
 
     static final ObjectCodec<NetworkProfile, NetworkProfile.Builder> NETWORK = new ObjectCodec<>(
                     NetworkProfile::builder,
@@ -160,7 +185,23 @@ final class NetworkSchema {
                                     "Node and pod CIDRs of the under cluster (management cluster). If unset, they are detected when egress is first restricted.",
                                     CollectionCodecs.list(Codecs.CIDR).limited(all -> all.maxItems(64)),
                                     NetworkProfile::underClusterCidrs,
-                                    (b, ranges) -> b.underClusterCidrs(ranges))))
+                                    (b, ranges) -> b.underClusterCidrs(ranges)),
+                            Field.flag(
+                                    "sharesAddress",
+                                    "Shares the load balancer's address with other tenants. The API server and Konnectivity each get their Service's node port as their port.",
+                                    NetworkProfile::sharesAddress,
+                                    (b, shares) -> b.sharesAddress(shares)),
+                            Field.optional(
+                                    "gateway",
+                                    "Gateway through which clients reach the tenant, at hostname and port, by TLS passthrough.",
+                                    GATEWAY,
+                                    NetworkProfile::gateway,
+                                    (b, gateway) -> b.gateway(gateway)),
+                            Field.flag(
+                                    "ownRoutes",
+                                    "Like gateway, for a proxy whose routes you create yourself, such as an Ingress controller with TLS passthrough.",
+                                    NetworkProfile::ownRoutes,
+                                    (b, own) -> b.ownRoutes(own))))
             .limited(NetworkSchema::rules);
 
     private NetworkSchema() {}
@@ -172,6 +213,12 @@ final class NetworkSchema {
     private static Schema rules(Schema network) {
         String loadBalancer = "!has(self.exposure) || self.exposure == 'LoadBalancer'";
         return network.rule(
+                        "!has(self.address) || !(has(self.gateway) || self.?ownRoutes.orValue(false)) || self.address in "
+                                + NodeProxy.FOR_CHOSEN_NAMES.stream()
+                                        .map(address -> "'" + address + "'")
+                                        .toList(),
+                        "remove address: clients reach the tenant at its hostname")
+                .rule(
                         "!has(self.loadBalancerClass) || (" + loadBalancer + ")",
                         "remove loadBalancerClass, or set exposure to LoadBalancer")
                 .rule(

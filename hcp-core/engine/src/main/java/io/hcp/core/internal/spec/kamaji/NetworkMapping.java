@@ -3,9 +3,12 @@ package io.hcp.core.internal.spec.kamaji;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.model.Cidr;
 import io.hcp.api.model.IpAddress;
+import io.hcp.api.model.NetworkProfile;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -42,10 +45,15 @@ final class NetworkMapping {
         put("egressPolicy", "Unrestricted");
         families();
         source.texts(NETWORK + "certSANs").forEach(this::addName);
+        boolean hasAddress = !exposure.equals("ClusterIP")
+                || source.has(NETWORK + "address")
+                || source.has(NETWORK + "advertiseAddress");
         source.text(NETWORK + "address").ifPresent(address -> address(address, exposure));
         source.text(NETWORK + "advertiseAddress").ifPresent(this::advertised);
-        route("ingress", "Ingress");
-        route("gateway", "TLSRoute");
+        if (hasAddress || !routeByName()) {
+            route("ingress", "Ingress");
+            route("gateway", "TLSRoute");
+        }
         put("certSANs", List.copyOf(certSans));
         List<String> services = ranges("serviceCidr", "10.96.0.0/16");
         ranges("podCidr", "10.244.0.0/16");
@@ -106,6 +114,46 @@ final class NetworkMapping {
                 "If nodes can reach only this address, set it as networkProfile.address, with exposure NodePort.");
     }
 
+    /**
+     * Converts the only route of a tenant that has no external address, so that all nodes use the route's name.
+     * Returns false if there is none.
+     */
+    private boolean routeByName() {
+        String gateway = TenantMapping.CONTROL_PLANE + "gateway";
+        String ingress = TenantMapping.CONTROL_PLANE + "ingress";
+        String path = source.has(gateway) ? gateway : ingress;
+        if (source.has(gateway) == source.has(ingress) || !source.has(path + ".hostname")) {
+            return false;
+        }
+        String[] host = source.text(path + ".hostname")
+                .orElse("")
+                .toLowerCase(Locale.ROOT)
+                .split(":(?=\\d{1,5}$)", -1);
+        translation.target.put(NETWORK + "hostname", host[0], path + ".hostname");
+        translation.target.put(
+                NETWORK + "port",
+                host.length > 1 ? Integer.parseInt(host[1]) : NetworkProfile.ROUTED_PORT.number(),
+                path + ".hostname");
+        List<Object> parents = source.list(path + ".parentRefs");
+        source.take(path);
+        String names =
+                "Pods and Konnectivity agents use two more names, with --pods and --tunnel added to the first label.";
+        if (parents.size() == 1 && parents.get(0) instanceof Map<?, ?> parent) {
+            Map<String, Object> reference = new LinkedHashMap<>(SourceFields.fields(parent));
+            reference.keySet().retainAll(Set.of("name", "namespace", "sectionName"));
+            translation.target.put(NETWORK + "gateway", reference, path + ".parentRefs[0]");
+            translation.note(
+                    path, names, "Let DNS and the Gateway's listener cover them, for example with a wildcard.");
+        } else {
+            translation.target.put(NETWORK + "ownRoutes", true, path);
+            translation.note(
+                    path,
+                    "No route is created. " + names,
+                    "Create the three routes yourself, as docs/operations/shared-address.md shows.");
+        }
+        return true;
+    }
+
     private void route(String field, String kind) {
         String path = TenantMapping.CONTROL_PLANE + field;
         if (source.has(path)) {
@@ -113,11 +161,11 @@ final class NetworkMapping {
             source.take(path);
             translation.note(
                     path,
-                    ("No %s is created: it routes by TLS server name, which pods of the tenant do not send."
+                    ("No %s is created, because nodes may use the address of the Service."
                                     + " Its host name is in certSANs, but kubeconfigs and nodes get the address of the Service.")
                             .formatted(kind),
                     ("For clients, create the %s yourself, with TLS passthrough to the Service that has the tenant's name."
-                                    + " For nodes, set exposure: LoadBalancer and hostname in networkProfile, and point the DNS name at the load balancer.")
+                                    + " To let all clients use the proxy, set exposure: ClusterIP, hostname, and gateway or ownRoutes in networkProfile.")
                             .formatted(kind));
         }
     }

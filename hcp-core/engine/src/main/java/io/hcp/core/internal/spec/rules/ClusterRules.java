@@ -23,6 +23,7 @@ public final class ClusterRules {
             ServiceFamilyRules::check,
             FileRules::check,
             TunnelPortRules::check,
+            SharedAddressRules::check,
             ClusterRules::ending,
             ClusterRules::audit,
             ClusterRules::probes,

@@ -5,6 +5,7 @@ import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
 import io.hcp.core.internal.spec.value.MaintenanceTimes;
+import io.hcp.core.internal.spec.value.SleepTimes;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -17,9 +18,17 @@ import java.util.Optional;
  * user finds out long before deleting the tenant.
  */
 public final class LifecycleRules {
-    public static final List<Rule> ALL = List.of(LifecycleRules::recipient, LifecycleRules::window);
+    public static final List<Rule> ALL = List.of(
+            LifecycleRules::recipient,
+            LifecycleRules::window,
+            LifecycleRules::awakeHours,
+            LifecycleRules::clusterApi,
+            LifecycleRules::signingDuration);
 
     private static final String PATH = "spec.lifecycle.snapshotRecipient";
+
+    /** The annotation that the provider for Cluster API puts on its tenants. */
+    private static final String CLUSTER_API = "controlplane.cluster.x-k8s.io/hcp-control-plane";
 
     private LifecycleRules() {}
 
@@ -63,20 +72,62 @@ public final class LifecycleRules {
     private static void window(TenantControlPlane tenant, Problems problems) {
         tenant.lifecycle().maintenanceWindow().ifPresent(window -> {
             String path = "spec.lifecycle.maintenanceWindow.";
-            if (!window.start().matches(MaintenanceTimes.START)) {
-                problems.add(
-                        "TimeInvalid", path + "start", window.start(), "write hours and minutes, for example 02:00");
-            }
+            timeOfDay(path + "start", window.start(), problems);
             if (window.duration().toMinutes() < 30 || window.duration().compareTo(Duration.ofDays(1)) > 0) {
                 problems.add("DurationOutOfRange", path + "duration", window.duration(), "use 30m to 24h");
             }
-            window.timeZone()
-                    .filter(zone -> !ZoneId.getAvailableZoneIds().contains(zone))
-                    .ifPresent(zone -> problems.add(
-                            "TimeZoneUnknown",
-                            path + "timeZone",
-                            zone,
-                            "use an IANA time zone name, for example Europe/Berlin"));
+            timeZone(path + "timeZone", window.timeZone(), problems);
         });
+    }
+
+    private static void awakeHours(TenantControlPlane tenant, Problems problems) {
+        tenant.lifecycle().awakeHours().ifPresent(hours -> {
+            String path = "spec.lifecycle.awakeHours.";
+            timeOfDay(path + "start", hours.start(), problems);
+            timeOfDay(path + "end", hours.end(), problems);
+            timeZone(path + "timeZone", hours.timeZone(), problems);
+        });
+    }
+
+    private static void clusterApi(TenantControlPlane tenant, Problems problems) {
+        if (!tenant.annotations().containsKey(CLUSTER_API)) {
+            return;
+        }
+        String remedy = "leave it out: Cluster API would treat hibernation as a failure, and replace its machines";
+        tenant.lifecycle()
+                .hibernated()
+                .filter(hibernated -> hibernated)
+                .ifPresent(hibernated ->
+                        problems.add("NotWithClusterApi", "spec.lifecycle.hibernated", hibernated, remedy));
+        tenant.lifecycle()
+                .awakeHours()
+                .ifPresent(hours ->
+                        problems.add("NotWithClusterApi", "spec.lifecycle.awakeHours.start", hours.start(), remedy));
+    }
+
+    /** With short-lived kubelet certificates, the tenant would wake again as soon as it has stopped. */
+    private static void signingDuration(TenantControlPlane tenant, Problems problems) {
+        boolean hibernates = tenant.lifecycle()
+                .hibernated()
+                .orElse(tenant.lifecycle().awakeHours().isPresent());
+        if (hibernates && new SleepTimes(tenant).longestSleep().toHours() < 1) {
+            problems.add(
+                    "DurationOutOfRange",
+                    "spec.controlPlane.controllerManager.extraArgs",
+                    tenant.controlPlane().controllerManager().extraArgs().get(SleepTimes.SIGNING_DURATION),
+                    "set " + SleepTimes.SIGNING_DURATION + " to at least 12h, or do not hibernate the tenant");
+        }
+    }
+
+    private static void timeOfDay(String path, String time, Problems problems) {
+        if (!time.matches(MaintenanceTimes.START)) {
+            problems.add("TimeInvalid", path, time, "write hours and minutes, for example 02:00");
+        }
+    }
+
+    private static void timeZone(String path, Optional<String> zone, Problems problems) {
+        zone.filter(name -> !ZoneId.getAvailableZoneIds().contains(name))
+                .ifPresent(name -> problems.add(
+                        "TimeZoneUnknown", path, name, "use an IANA time zone name, for example Europe/Berlin"));
     }
 }

@@ -29,8 +29,8 @@ public final class LocalRules {
     private static final String CODE = "NotSupportedByBackend";
     private static final String PATH = "spec.networkProfile.";
     private static final String NO_SERVICE = "leave it out: local control planes are processes and need no Service";
-    private static final Pattern POD_FIELDS = Pattern.compile(
-            "^spec\\.(controlPlane\\.(pods|kmsPlugin|registrySettings\\.imagePull|startupTimeout)"
+    private static final Pattern POD_FIELDS =
+            Pattern.compile("^spec\\.(controlPlane\\.(pods|kmsPlugin|registrySettings\\.imagePull|startupTimeout)"
                     + "|controlPlane\\.(performanceProfile|rebalance)|(controlPlane\\.\\w+|dataStore\\.etcd)\\.env\\b"
                     + "|controlPlane\\.(additional|deployment|\\w+\\.volumeMounts)"
                     + "|(controlPlane\\.\\w+|dataStore\\.etcd)\\.resources\\."
@@ -39,7 +39,8 @@ public final class LocalRules {
                     + "|addons\\.manifests"
                     + "|lifecycle\\.(allowMultiMinorUpgrade|ignoreKubeletSkew)"
                     + "|addons\\.konnectivity\\.(address|hostname|sharesService|serviceAnnotations)"
-                    + "|networkProfile\\.(service(Labels|Annotations)|egress(Policy|Exceptions)|underClusterCidrs|namedCertificates))");
+                    + "|networkProfile\\.(service(Labels|Annotations)|egress(Policy|Exceptions)|underClusterCidrs|namedCertificates"
+                    + "|sharesAddress|gateway|ownRoutes))");
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
     /** The highest port that the Konnectivity server accepts. */
     private static final int LAST_REGISTERED_PORT = 49_151;

@@ -30,7 +30,7 @@ final class TunnelPortRules {
                         .filter(address -> !NodeProxy.isOfNodes(address))
                         .isPresent()
                 && network.address().equals(addons.konnectivityAddress());
-        if (exposure == ExposureType.NODE_PORT) {
+        if (exposure == ExposureType.NODE_PORT || network.sharesAddress()) {
             nodePorts(network, addons.konnectivityPort(), problems);
         } else if (addons.konnectivitySharesService() || (sameAddress && exposure == ExposureType.LOAD_BALANCER)) {
             servicePorts(network.port(), addons.konnectivityPort(), problems);

@@ -30,7 +30,7 @@ public final class NodeProxy {
      * The IP addresses that the proxy can use if the user chose the API server's hostname. They differ from
      * {@link #FOR_BALANCERS}, so the address in a spec shows whether the user or a load balancer chose the hostname.
      */
-    private static final List<IpAddress> FOR_CHOSEN_NAMES =
+    public static final List<IpAddress> FOR_CHOSEN_NAMES =
             addresses("198.18.0.2", "198.19.255.2", "192.88.99.2", "2001:2::2", "2001:2:0:ffff::2");
 
     private NodeProxy() {}

@@ -56,7 +56,7 @@ public record Adopter(
         }
         TenantControlPlane spec = resolve(submitted, stored, Optional.of(running));
         kamaji.keys();
-        provisioner.references().require(spec);
+        provisioner.references().require(spec, stored);
         DesiredObjects desired = render(spec, stored);
         return planner.adopt(
                 begin(spec, stored),
@@ -140,7 +140,7 @@ public record Adopter(
     ClusterPlan toResume(PlanKind kind, TenantControlPlane submitted, OpenAdoption open) {
         Optional<KamajiTenant> running = open.hasTaken() ? open.saved() : Optional.of(kamaji.read());
         TenantControlPlane spec = resolve(submitted, open.found(), running);
-        provisioner.references().require(spec);
+        provisioner.references().require(spec, open.found());
         List<String> lostFlags = running.map(tenant ->
                         tenant.flagsMissingIn(render(spec, open.found()).deployment()))
                 .orElse(List.of());

@@ -16,9 +16,11 @@ import io.hcp.api.model.Upgrade;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.cluster.record.HibernationState;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.engine.SpecChanges;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.snapshot.AgeEncryption;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.form.RotationSchemas;
@@ -87,11 +89,16 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
 
     @Override
     public TenantSummary awaitReady(Duration limit) {
-        ClusterObject object = requireAlive(
-                client.await(reference(), limit, found -> isReady(found) || isRefused(found) || found.isDeleting())
-                        .orElseThrow(this::missing));
+        ClusterObject object = requireAlive(client.await(
+                        reference(),
+                        limit,
+                        found -> isReady(found) || hibernates(found) || isRefused(found) || found.isDeleting())
+                .orElseThrow(this::missing));
         if (isReady(object)) {
             return ClusterDirectory.summary(object);
+        }
+        if (hibernates(object)) {
+            throw HibernationTexts.needsWaking(name);
         }
         if (isRefused(object)) {
             throw new HcpException(
@@ -110,6 +117,13 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
     private static boolean isReady(ClusterObject object) {
         TenantSummary summary = ClusterDirectory.summary(object);
         return summary.ready() && summary.upToDate();
+    }
+
+    private static boolean hibernates(ClusterObject object) {
+        TenantSummary summary = ClusterDirectory.summary(object);
+        return summary.hibernated()
+                && summary.upToDate()
+                && HibernationState.of(object).awakeUntil().isEmpty();
     }
 
     private static boolean isRefused(ClusterObject object) {

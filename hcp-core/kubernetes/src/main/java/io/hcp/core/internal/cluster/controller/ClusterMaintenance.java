@@ -196,13 +196,15 @@ public final class ClusterMaintenance implements MaintainedBackend {
 
         private Optional<TenantPlacement> placement(String tenant) {
             return Optional.ofNullable(resourceStates.get(tenant))
-                    .filter(state -> !state.deleting() && pausedUntil(tenant).isEmpty())
+                    .filter(state -> !state.deleting()
+                            && !state.sleep().isAsleep()
+                            && pausedUntil(tenant).isEmpty())
                     .map(ObjectState::placement);
         }
 
         private Optional<Long> readyReplicas(String tenant) {
             return Optional.ofNullable(resourceStates.get(tenant))
-                    .filter(state -> !state.urgent())
+                    .filter(state -> !state.urgent() && !state.sleep().isAsleep())
                     .flatMap(ObjectState::readyReplicas);
         }
 
@@ -306,8 +308,11 @@ public final class ClusterMaintenance implements MaintainedBackend {
                     unsettled.add(object.name());
                 }
                 listener.seen(object.name(), fresh.urgent() || fresh.memberUnready());
-            } else if (fresh.requestsRecovery(before) || fresh.continuesAdoption(before)) {
-                // An annotation does not change the generation, so the tenant would count as settled.
+            } else if (fresh.requestsRecovery(before)
+                    || fresh.continuesAdoption(before)
+                    || !fresh.sleep().equals(before.sleep())) {
+                // The tenant would count as settled: an annotation does not change the generation, and only a
+                // reconcile sets the timer for new awake hours.
                 unsettled.add(object.name());
                 listener.seen(object.name(), true);
             } else if (fresh.hasNewRequest(before)) {
@@ -425,13 +430,14 @@ public final class ClusterMaintenance implements MaintainedBackend {
 
         /**
          * Probes the tenant, and returns whether it is healthy. Returns true without probing if the tenant already
-         * needs a reconcile, is paused, or is assigned to another process.
+         * needs a reconcile, hibernates, is paused, or is assigned to another process.
          */
         @Override
         public boolean probe(String tenant) {
             ObjectState state = resourceStates.get(tenant);
             if (state == null
                     || state.urgent()
+                    || state.sleep().isAsleep()
                     || !isMine(tenant)
                     || pausedUntil(tenant).isPresent()) {
                 return true;

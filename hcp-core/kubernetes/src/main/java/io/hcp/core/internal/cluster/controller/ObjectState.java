@@ -5,10 +5,12 @@ import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.failover.TenantPlacement;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.DataLocation;
+import io.hcp.core.internal.cluster.record.HibernationState;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
 import io.hcp.core.internal.cluster.state.StatusView;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /** The fields of a tenant's custom resource that decide whether it needs a reconcile. */
@@ -23,13 +25,29 @@ record ObjectState(
         Optional<Boolean> upgrading,
         boolean moveFailed,
         Optional<AdoptionStage> adoption,
-        TenantPlacement placement) {
+        TenantPlacement placement,
+        Sleep sleep) {
+    /** What decides when the tenant sleeps, apart from the time. */
+    record Sleep(HibernationState state, Optional<Object> hibernated, Optional<Object> awakeHours) {
+        static Sleep of(ClusterObject object) {
+            Map<String, Object> lifecycle = object.object("spec", "lifecycle");
+            return new Sleep(
+                    HibernationState.of(object),
+                    Optional.ofNullable(lifecycle.get("hibernated")),
+                    Optional.ofNullable(lifecycle.get("awakeHours")));
+        }
+
+        boolean isAsleep() {
+            return state.since().isPresent();
+        }
+    }
+
     static ObjectState of(ClusterObject object) {
         long generation = object.generation();
         boolean observed = object.observedGeneration() >= generation;
         StatusView status = new StatusView(object);
         String phase = status.phase();
-        boolean calm = phase.equals("Ready") || phase.equals("Blocked");
+        boolean calm = phase.equals("Ready") || phase.equals("Blocked") || phase.equals(StatusView.HIBERNATED);
         Optional<Boolean> upgrading = UpgradeState.of(object).map(UpgradeState::isInProgress);
         return new ObjectState(
                 generation,
@@ -42,7 +60,8 @@ record ObjectState(
                 upgrading,
                 object.annotation(DataLocation.FAILED_MOVE).isPresent(),
                 AdoptionStage.of(object),
-                TenantPlacement.of(object));
+                TenantPlacement.of(object),
+                Sleep.of(object));
     }
 
     /** Whether a user has edited the spec or the pause, has requested an upgrade, or has cleared a failed upgrade or move. */

@@ -8,6 +8,7 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.spi.TenantHealth;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.adoption.OpenAdoption;
+import io.hcp.core.internal.cluster.endpoint.RoutedNames;
 import io.hcp.core.internal.cluster.endpoint.ServiceState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -18,6 +19,7 @@ import io.hcp.core.internal.cluster.state.AcceptedSpecs;
 import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.status.HibernationCondition;
 import io.hcp.core.internal.cluster.status.IssuersCondition;
 import io.hcp.core.internal.cluster.status.MetricsServerCondition;
 import io.hcp.core.internal.cluster.status.RedundancyCondition;
@@ -47,7 +49,8 @@ public record TenantHealthCheck(
         Time time,
         TenantResourceClient resource,
         TenantWorkloads workloads,
-        ApiServers apiServers) {
+        ApiServers apiServers,
+        RoutedNames routed) {
     public TenantHealth check() {
         TenantResource tenant = resource.require();
         List<PodView> pods =
@@ -64,6 +67,9 @@ public record TenantHealthCheck(
                 .flatMap(service -> new ServiceState(service)
                         .lost(tenant.spec().networkProfile(), tenant.record().renderRevision()))
                 .ifPresent(place -> notReady.add(place + " of its Service"));
+        if (notReady.isEmpty()) {
+            routed.problem(tenant.spec()).ifPresent(problem -> notReady.add("its route: " + problem.problem()));
+        }
         List<String> threats = workloads.claims().stream()
                 .filter(ClusterObject::isDeleting)
                 .map(claim -> "PersistentVolumeClaim " + claim.name()
@@ -78,7 +84,7 @@ public record TenantHealthCheck(
         return Stream.of(
                         Optional.of(maintained(tenant.object())),
                         Optional.of(pods)
-                                .filter(all -> tenant.spec().addons().konnectivity())
+                                .filter(all -> tenant.spec().addons().konnectivity() && !resource.isAsleep())
                                 .map(this::tunnel),
                         SpecValidCondition.of(tenant.spec(), ClusterRules.ALL)
                                 .filter(any -> !AcceptedSpecs.isRefused(tenant.object())),
@@ -88,6 +94,7 @@ public record TenantHealthCheck(
                         MetricsServerCondition.of(tenant.object()),
                         IssuersCondition.of(tenant.object()),
                         OpenAdoption.condition(tenant),
+                        HibernationCondition.of(tenant.object(), time.instant()),
                         status.condition(Condition.MANIFESTS_APPLIED),
                         status.condition(Condition.KEYS_ROTATED),
                         status.condition(Condition.DATA_MOVED),
@@ -96,7 +103,7 @@ public record TenantHealthCheck(
                         status.condition(Condition.API_REACHABLE),
                         status.condition(Condition.KMS_AVAILABLE),
                         status.condition(Condition.RIGHT_SIZED),
-                        RedundancyCondition.of(tenant.object(), () -> pods))
+                        RedundancyCondition.of(tenant.object(), () -> pods).filter(any -> !resource.isAsleep()))
                 .flatMap(Optional::stream)
                 .toList();
     }

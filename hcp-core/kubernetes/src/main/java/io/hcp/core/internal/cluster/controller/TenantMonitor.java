@@ -1,8 +1,8 @@
 package io.hcp.core.internal.cluster.controller;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.hibernation.HibernationPlanner;
 import io.hcp.core.internal.cluster.provisioning.TenantInspector;
-import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rotation.RotationPlanner;
 import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -26,7 +26,8 @@ public record TenantMonitor(
         ClusterJournal journal,
         CertificateStore certificates,
         TenantInspector inspector,
-        RotationPlanner rotation) {
+        RotationPlanner rotation,
+        HibernationPlanner hibernation) {
     /**
      * Returns whether the tenant needs no reconcile.
      *
@@ -59,15 +60,15 @@ public record TenantMonitor(
                 .filter(known -> known.uid().equals(deleted.uid()))
                 .isPresent();
     }
-    /** Returns the time of the next certificate renewal or key rotation, or a past time if a step has requested a reconcile. */
+    /** Returns the time of the next certificate renewal, key rotation or change of hibernation, or a past time if a step has requested a reconcile. */
     Optional<Instant> due() {
         if (changes.takeRequest()) {
             return Optional.of(Instant.EPOCH);
         }
         return resource.known()
-                .map(TenantResource::spec)
-                .filter(spec -> spec.networkProfile().address().isPresent())
-                .flatMap(spec -> Stream.of(certificates.files(spec).renewAt(), rotation.due())
+                .filter(tenant -> tenant.spec().networkProfile().address().isPresent())
+                .flatMap(tenant -> Stream.of(
+                                certificates.files(tenant.spec()).renewAt(), rotation.due(), hibernation.due(tenant))
                         .flatMap(Optional::stream)
                         .min(Comparator.naturalOrder()));
     }

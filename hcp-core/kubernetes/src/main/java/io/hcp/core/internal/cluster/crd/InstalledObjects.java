@@ -10,7 +10,7 @@ public final class InstalledObjects {
      * does not overwrite newer objects. Do not increment it if only descriptions or messages change, because a higher
      * revision forces users to call {@code install()} again.
      */
-    public static final int REVISION = 17;
+    public static final int REVISION = 18;
 
     private InstalledObjects() {}
 

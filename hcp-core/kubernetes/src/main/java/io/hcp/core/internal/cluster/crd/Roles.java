@@ -136,6 +136,7 @@ final class Roles {
             rule("apps", List.of("replicasets"), List.of("deletecollection")),
             rule("policy", List.of("poddisruptionbudgets"), with(APPLIED, "deletecollection")),
             rule("networking.k8s.io", List.of("networkpolicies"), with(APPLIED, "deletecollection")),
+            rule("gateway.networking.k8s.io", List.of("tlsroutes"), with(APPLIED, "delete", "deletecollection")),
             // The events of a StatefulSet explain why it has no pods.
             rule("", List.of("events"), List.of("get", "list", "create", "update")),
             // The library reads the namespace annotation that pauses all tenants. A RoleBinding grants this permission

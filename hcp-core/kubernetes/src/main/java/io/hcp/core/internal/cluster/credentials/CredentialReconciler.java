@@ -6,6 +6,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.gateway.UnderCluster.Following;
 import io.hcp.core.internal.cluster.gateway.Watcher;
+import io.hcp.core.internal.cluster.state.StatusView;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
@@ -168,9 +169,15 @@ public final class CredentialReconciler implements Watcher, AutoCloseable {
                         || request.isWaiting()
                         || !request.hasFinalizer()
                         || situation.tenant().filter(request::isCurrent).isEmpty();
+        // Only a revocation wakes a tenant. Other requests are tried again when its phase changes.
+        boolean waitsForWake = !request.object().isDeleting()
+                && situation
+                        .tenant()
+                        .filter(tenant -> tenant.phase().equals(StatusView.HIBERNATED))
+                        .isPresent();
         return open
                 && backoff(request, situation)
-                        .filter(last -> time.nanoTime() < last.until())
+                        .filter(last -> waitsForWake || time.nanoTime() < last.until())
                         .isEmpty();
     }
 

@@ -5,6 +5,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.state.WakeRequest;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.snapshot.AgeEncryption;
 import java.time.Instant;
@@ -134,6 +135,9 @@ record CredentialWork(UnderCluster cluster, Function<String, ServingTenant> tena
                 if (!request.isExpired(now.minus(CredentialIssuer.SHORTEST_TOKEN))) {
                     // The revocation failed, and the credential may not have expired yet. Keep the finalizer, because
                     // the tenant would accept the credential once it is reachable again.
+                    if (!request.isExpired(now)) {
+                        new WakeRequest(cluster.objects(), lease).send(request.tenant(), now);
+                    }
                     throw e;
                 }
             }

@@ -5,6 +5,7 @@ import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
@@ -50,7 +51,7 @@ public record ObjectRemoval(
                 .distinct()
                 .forEach(component ->
                         cache.deleteAll(lease, Kind.SECRET, Map.of(ObjectMetadata.COMPONENT_LABEL, component)));
-        deleteAccountAndPolicy(lease);
+        deleteReplaceable(lease);
         cache.releaseTenant(lease);
         return "all objects are deleted";
     }
@@ -105,7 +106,7 @@ public record ObjectRemoval(
         if (secrets.clusterAuthority().isPresent()) {
             RetentionMarker.create(lease, cache, tenantId);
         }
-        deleteAccountAndPolicy(lease);
+        deleteReplaceable(lease);
         boolean hasData = record.spec().dataStore().name().isPresent()
                 || !workloads.claims().isEmpty();
         cache.releaseTenant(lease);
@@ -138,10 +139,13 @@ public record ObjectRemoval(
         return record.spec().tenantId().orElseThrow();
     }
 
-    private void deleteAccountAndPolicy(Lease lease) {
+    private void deleteReplaceable(Lease lease) {
         cache.deleteAll(lease, Kind.SERVICE_ACCOUNT, Map.of());
         if (resource.known().filter(TenantResource::hasNetworkPolicy).isPresent()) {
             cache.deleteAll(lease, Kind.NETWORK_POLICY, Map.of());
+        }
+        if (resource.known().filter(TenantResource::hasGateway).isPresent()) {
+            OptionalRequest.run(() -> cache.deleteAll(lease, Kind.TLS_ROUTE, Map.of()));
         }
     }
 }

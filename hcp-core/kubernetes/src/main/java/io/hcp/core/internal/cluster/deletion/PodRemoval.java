@@ -46,10 +46,7 @@ public record PodRemoval(TenantNames names, ClusterObjects objects, Time time, O
      *     pods
      */
     public String stopReplicas(Lease lease, boolean waits) {
-        boolean kills = OptionalRequest.orElse(false, () -> {
-            objects.orphanAll(lease, Kind.REPLICA_SET, names.labels());
-            return true;
-        });
+        boolean kills = OptionalRequest.run(() -> objects.orphanAll(lease, Kind.REPLICA_SET, names.labels()));
         // Delete the Deployment right away, before it creates another ReplicaSet whose pods would get the full grace
         // period.
         cache.deleteAll(lease, Kind.DEPLOYMENT, Map.of());

@@ -14,6 +14,7 @@ import io.hcp.core.internal.cluster.render.ClientEndpoint;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
 import java.net.URI;
 import java.util.List;
@@ -33,13 +34,21 @@ public record EndpointPlanner(EndpointSteps steps) {
                 .record()
                 .flatMap(TenantRecord::published)
                 .flatMap(published -> endpoint.locksOut(URI.create(published.split(" ", 2)[0])));
-        Optional<String> change = reasonToChangeServices(plan);
+        Optional<String> change =
+                reasonToChangeServices(plan).or(() -> steps.routes().reasonToApply(plan));
         plan.add(
                 steps.expose(),
                 Stream.of(change, change.flatMap(any -> endpoint.sharedPort()), lockedOut)
                         .flatMap(Optional::stream)
                         .reduce((service, clients) -> service + "; " + clients),
                 after);
+    }
+
+    /** Adds the wait for the routes. It comes last, so that a broken proxy delays no repair and no rotation. */
+    public void planAfterRollout(ClusterPlanBuilder plan) {
+        if (plan.spec().networkProfile().isRoutedByName() && plan.changesTenant()) {
+            plan.add(steps.routes().await(), "each name must present a certificate of this tenant");
+        }
     }
 
     private static Optional<String> reasonToChangeServices(ClusterPlanBuilder plan) {
@@ -59,6 +68,9 @@ public record EndpointPlanner(EndpointSteps steps) {
             ClusterPlanBuilder plan, ClusterObject service, NetworkProfile network) {
         if (ServiceState.known(network).isEmpty()) {
             return Optional.of("the Service has no address yet");
+        }
+        if (network.sharesAddress() && network.port().isEmpty()) {
+            return Optional.of("the Service has no port at the shared address yet");
         }
         return plan.observed()
                 .reasonToApply(service)
@@ -80,8 +92,11 @@ public record EndpointPlanner(EndpointSteps steps) {
         Optional<ExposureType> before = service.map(ServiceView::new)
                 .flatMap(ServiceView::type)
                 .or(() -> known.flatMap(NetworkProfile::exposure));
+        boolean isOrWasRouted = spec.networkProfile().isRoutedByName()
+                || service.flatMap(found -> new ServiceView(found).port("pods")).isPresent();
         return spec.networkProfile()
                 .address()
+                .filter(address -> !isOrWasRouted || !NodeProxy.isOfNodes(address))
                 .flatMap(address -> before.filter(type -> type != exposure(spec))
                         .filter(type -> service.filter(found -> new ServiceState(found).gave(type, address))
                                         .isPresent()
@@ -105,7 +120,8 @@ public record EndpointPlanner(EndpointSteps steps) {
     public static Optional<Obstacle> changedClusterIp(TenantControlPlane spec, ObservedClusterTenant observed) {
         Optional<IpAddress> desired = spec.networkProfile().address();
         return observed.live(Kind.SERVICE, spec.name())
-                .filter(found -> exposure(spec) == ExposureType.CLUSTER_IP)
+                .filter(found -> exposure(spec) == ExposureType.CLUSTER_IP
+                        && !spec.networkProfile().isRoutedByName())
                 .flatMap(found -> new ServiceView(found).clusterIp())
                 .filter(assigned ->
                         desired.filter(address -> !address.equals(assigned)).isPresent())

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.endpoint;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.AddonsProfile;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
 import io.hcp.api.model.IpFamily;
@@ -28,7 +29,11 @@ import java.util.Optional;
 
 /** Applies a tenant's Services, and stores their assigned addresses or hostnames in the spec. */
 public record EndpointSteps(
-        ClusterObjects objects, TenantRenderer renderer, ClusterJournal journal, BalancerWait balancer) {
+        ClusterObjects objects,
+        TenantRenderer renderer,
+        ClusterJournal journal,
+        BalancerWait balancer,
+        RouteSteps routes) {
     public static final String EXPOSE = "expose";
 
     /** The servers that can have their own Service and address. */
@@ -64,16 +69,52 @@ public record EndpointSteps(
     }
 
     private String exposeAll(StepContext context) {
-        expose(context, Target.API_SERVERS);
-        if (TunnelServer.sharesService(context.spec())) {
-            shareWithAgents(context);
-        } else if (context.spec().addons().konnectivity()) {
-            expose(context, Target.TUNNEL);
+        routes.removeIfLeft(context);
+        NetworkProfile network = context.spec().networkProfile();
+        if (network.isRoutedByName()) {
+            services(context).forEach(target -> apply(context, target));
+            routes.apply(context);
+        } else if (network.sharesAddress()) {
+            exposeAtSharedAddress(context);
+        } else {
+            services(context).forEach(target -> expose(context, target));
+            if (TunnelServer.sharesService(context.spec())) {
+                shareWithAgents(context);
+            }
         }
         String url = new ClientEndpoint(context.spec()).url().toString();
         journal.note(facts -> facts.withEndpoint(url).withWaiting(Optional.empty()));
         return "at " + url;
     }
+
+    private static List<Target> services(StepContext context) {
+        boolean hasTwo = context.spec().addons().konnectivity() && !TunnelServer.sharesService(context.spec());
+        return hasTwo ? List.of(Target.values()) : List.of(Target.API_SERVERS);
+    }
+
+    /** Stores each node port that the under cluster has allocated as the port, and applies the Services with these. */
+    private void exposeAtSharedAddress(StepContext context) {
+        ServiceView api = apply(context, Target.API_SERVERS);
+        Port port = context.spec().networkProfile().port().orElseGet(() -> new Port(api.nodePort(0)));
+        AddonsProfile addons = context.spec().addons();
+        Optional<Port> tunnel = addons.konnectivityPort()
+                .or(() -> Optional.of(addons)
+                        .filter(AddonsProfile::konnectivity)
+                        .map(any -> addons.konnectivitySharesService()
+                                ? api.nodePort(1)
+                                : apply(context, Target.TUNNEL).nodePort(0))
+                        .map(Port::new));
+        context.editRecord(record -> record.withSpec(record.spec()
+                .withNetworkProfile(network -> network.port(port))
+                .withAddons(others -> others.konnectivityPort(tunnel))));
+        for (Target target : services(context)) {
+            var unused = balancer.await(
+                    apply(context, target).object(),
+                    target.network(context.spec()),
+                    context.record().renderRevision());
+        }
+    }
+
     /**
      * Exposes the Konnectivity server through the Service of the API servers. Both servers have the same address, so
      * only the Konnectivity node port has to be stored in the spec.

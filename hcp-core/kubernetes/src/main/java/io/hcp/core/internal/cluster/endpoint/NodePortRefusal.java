@@ -39,6 +39,8 @@ final class NodePortRefusal {
             path = "spec.addons.konnectivity.port";
         } else if (api.get().nodePort().isPresent()) {
             path = "spec.networkProfile.nodePort";
+        } else if (api.get().sharesAddress()) {
+            remedy = "at a shared address this is also the node port: use another one, or leave it out";
         } else {
             remedy =
                     "without networkProfile.nodePort this is also the node port. If your own load balancer is in front of"

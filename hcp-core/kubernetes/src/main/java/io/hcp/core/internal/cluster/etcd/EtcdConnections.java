@@ -14,6 +14,7 @@ import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.snapshot.KeySpace;
 import io.hcp.core.internal.snapshot.TenantKeys;
@@ -76,6 +77,9 @@ public record EtcdConnections(
         String tenant = workloads.names().tenant();
         boolean deleting =
                 resource.known().filter(known -> known.object().isDeleting()).isPresent();
+        if (resource.isAsleep() && !deleting) {
+            return HibernationTexts.needsWaking(tenant);
+        }
         return new HcpException(
                 ErrorKind.IO,
                 "no etcd member of tenant \"" + tenant + "\" is ready",

@@ -152,20 +152,20 @@ public final class FabricCluster implements UnderCluster {
 
     @Override
     public Following follow(Watcher watcher) {
-        return new FabricFollowing(client, namespace, FabricFollowing.ofTenants(mayReadPolicies()), watcher);
+        return new FabricFollowing(client, namespace, FabricFollowing.ofTenants(this::mayList), watcher);
     }
 
-    /** Whether NetworkPolicies may be listed. Roles that an earlier version installed do not allow it. */
-    private boolean mayReadPolicies() {
+    /** Whether a kind may be listed. Its CRD may be missing, and roles that an earlier version installed do not allow it. */
+    private boolean mayList(Kind kind) {
         try {
-            var unused = objects.listMetadata(Kind.NETWORK_POLICY, Map.of());
+            var unused = objects.listMetadata(kind, Map.of());
             return true;
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.BLOCKED) {
                 // The error is not about permissions. Start the informer anyway, because it retries by itself.
                 return true;
             }
-            LOG.info("cannot watch NetworkPolicies: {}", e.getMessage());
+            LOG.info("{} are not watched: {}", kind.plural(), e.problem());
             return false;
         }
     }

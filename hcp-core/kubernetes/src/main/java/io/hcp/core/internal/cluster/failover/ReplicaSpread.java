@@ -115,9 +115,9 @@ public record ReplicaSpread(
                         .orElse("evicted pod " + move.replica()));
     }
 
-    /** Updates the condition before an operation, unless the tenant has never served. */
+    /** Updates the condition before an operation, unless the tenant has never served or hibernates. */
     public void update(Lease lease) {
-        if (resource.known().filter(TenantResource::isBootstrapped).isPresent()) {
+        if (resource.known().filter(TenantResource::isBootstrapped).isPresent() && !resource.isAsleep()) {
             publish(lease);
         }
     }

@@ -64,6 +64,9 @@ public record Kind(String apiVersion, String name, String plural, boolean namesp
     public static final Kind NETWORK_POLICY =
             new Kind("networking.k8s.io/v1", "NetworkPolicy", "networkpolicies", true);
 
+    /** A route of the Gateway API, whose CRDs may be missing. Only tenants with a {@code gateway} have such objects. */
+    public static final Kind TLS_ROUTE = of("gateway.networking.k8s.io/v1", "TLSRoute");
+
     public static final Kind LEASE = of("coordination.k8s.io/v1", "Lease");
 
     public static final Kind EVENT = of("v1", "Event");
@@ -81,6 +84,9 @@ public record Kind(String apiVersion, String name, String plural, boolean namesp
     /** The kinds that make up a tenant's control plane, in creation order. The custom resource is not included. */
     public static final List<Kind> OWNED =
             List.of(SECRET, SERVICE_ACCOUNT, SERVICE, DISRUPTION_BUDGET, STATEFUL_SET, DEPLOYMENT);
+
+    /** The kinds that only some tenants have. Their CRDs or the permissions for them may be missing. */
+    public static final List<Kind> OPTIONAL = List.of(NETWORK_POLICY, TLS_ROUTE);
 
     private static Kind of(String apiVersion, String name) {
         return new Kind(apiVersion, name, name.toLowerCase(java.util.Locale.ROOT) + "s", true);

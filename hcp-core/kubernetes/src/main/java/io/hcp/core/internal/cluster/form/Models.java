@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.form;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
@@ -22,6 +23,12 @@ public final class Models {
     public static ClusterObject tree(HasMetadata typed) {
         Map<String, Object> tree = JSON.convertValue(typed, Map.class);
         return new ClusterObject(kind(typed.getKind()), tree);
+    }
+
+    /** Converts the metadata of an object that has no fabric8 model. */
+    @SuppressWarnings("unchecked")
+    public static Map<String, Object> tree(ObjectMeta metadata) {
+        return JSON.convertValue(metadata, Map.class);
     }
 
     /**

@@ -4,8 +4,10 @@ import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.usage.StoredSize;
 import io.hcp.pki.TenantPki;
 import java.net.URI;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Reads from a tenant's API server at the address that its clients use, without any request to the under cluster.
@@ -59,6 +61,11 @@ public interface Endpoints {
      */
     default StoredSize stored(URI server, TenantPki authorities) {
         return new StoredSize();
+    }
+
+    /** Returns the certificate that a server presents for this TLS server name; empty if the handshake gets none. */
+    default Optional<X509Certificate> certificate(String hostname, int port) {
+        return Optional.empty();
     }
 
     /** How a pod reacted to a connection attempt. */

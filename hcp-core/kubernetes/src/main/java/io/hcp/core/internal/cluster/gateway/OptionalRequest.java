@@ -12,6 +12,15 @@ import java.util.function.Supplier;
 public final class OptionalRequest {
     private OptionalRequest() {}
 
+    /** Like {@link #orElse}, and returns whether the request was allowed. */
+    @CanIgnoreReturnValue
+    public static boolean run(Runnable request) {
+        return orElse(false, () -> {
+            request.run();
+            return true;
+        });
+    }
+
     /** Sends a request, and returns {@code otherwise} if the request is forbidden (error kind {@code BLOCKED}). */
     @CanIgnoreReturnValue
     public static <T> T orElse(T otherwise, Supplier<T> request) {

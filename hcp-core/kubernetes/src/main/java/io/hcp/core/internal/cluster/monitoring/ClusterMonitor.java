@@ -140,12 +140,17 @@ public final class ClusterMonitor implements FleetMonitor, Watcher {
                 tenants.values().stream()
                         .map(tenant -> {
                             String name = tenant.summary().name();
+                            boolean isAsleep = tenant.summary().hibernated();
                             return new TenantState(
                                     tenant.summary(),
-                                    replicas.getOrDefault(
-                                            name,
-                                            TenantState.of(tenant.summary()).replicas()),
-                                    Optional.ofNullable(members.get(name)).filter(any -> tenant.hasOwnEtcd()),
+                                    isAsleep
+                                            ? new PodCount(0, 0)
+                                            : replicas.getOrDefault(
+                                                    name,
+                                                    TenantState.of(tenant.summary())
+                                                            .replicas()),
+                                    Optional.ofNullable(members.get(name))
+                                            .filter(any -> tenant.hasOwnEtcd() && !isAsleep),
                                     Optional.ofNullable(newest.get(List.of(name, tenant.id()))),
                                     Optional.ofNullable(overdue.get(name)));
                         })

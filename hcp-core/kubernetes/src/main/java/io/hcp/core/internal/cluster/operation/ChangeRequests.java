@@ -15,6 +15,7 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.rotation.RotationState;
 import io.hcp.core.internal.cluster.state.StatusView;
+import io.hcp.core.internal.cluster.state.WakeRequest;
 import io.hcp.core.internal.cluster.upgrade.UpgradePath;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.TenantAdoption;
@@ -220,6 +221,9 @@ public record ChangeRequests(
                 progress.flatMap(TenantUpgrade.Progress::request).flatMap(this::findOpen);
         if (previous.isPresent()) {
             return Optional.of(previous.get().object().id() + " has yet to report the end of its upgrade");
+        }
+        if (new WakeRequest(cluster.objects(), lease).send(request.tenant(), now)) {
+            return Optional.of("the tenant is being woken" + delay(request));
         }
         tenant.start(upgrade, id, () -> hasSnapshot(request, lease));
         started.record(request);

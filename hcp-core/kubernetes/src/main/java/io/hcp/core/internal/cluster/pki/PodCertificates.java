@@ -5,6 +5,7 @@ import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.CertificateConfig;
 import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.cluster.render.RouteProxy;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
@@ -45,6 +46,7 @@ public final class PodCertificates {
             definitions.add(CertificateConfig.tunnel(
                     tenant, tunnel.hostname(), tunnel.address().filter(address -> !NodeProxy.isOfNodes(address))));
         }
+        RouteProxy.of(names, tenant).ifPresent(proxy -> definitions.add(proxy.certificate(policy)));
         definitions.add(new LeafDefinition(
                 ADMINISTRATORS,
                 Authority.CLUSTER,

@@ -150,6 +150,9 @@ public record PodFiles(
             ComponentBlueprint etcd = objects.blueprint().of(Component.ETCD);
             all.add(secrets.memberFiles(etcd, member, path -> file(files, PodCertificates.ofMember(path, member))));
         }
+        objects.controlPlane()
+                .routeProxy()
+                .ifPresent(proxy -> all.add(secrets.routeProxy(proxy, path -> file(files, path))));
         all.add(secrets.kubeconfig(kubeconfig));
         return all;
     }

@@ -8,6 +8,7 @@ import io.hcp.core.internal.blueprint.EncryptionState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.render.ContainerFiles;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
+import io.hcp.core.internal.cluster.render.RouteProxy;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.view.PodView;
@@ -250,6 +251,9 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
         }
         if (isOfGenerations(path)) {
             return Optional.of(new Location(names.generations(), ContainerFiles.key(path)));
+        }
+        if (path.startsWith(RouteProxy.NAME + ".")) {
+            return Optional.of(new Location(names.routeProxy(), key(path)));
         }
         Matcher member = MEMBER.matcher(path);
         if (member.matches()) {

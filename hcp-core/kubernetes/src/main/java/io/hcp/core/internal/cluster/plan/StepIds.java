@@ -20,5 +20,7 @@ public final class StepIds {
 
     public static final String AWAIT_ROLLOUT_OF_MOVE = AWAIT_ROLLOUT + " (" + MOVE + ")";
 
+    public static final String AWAIT_ROUTES = "await routes";
+
     private StepIds() {}
 }

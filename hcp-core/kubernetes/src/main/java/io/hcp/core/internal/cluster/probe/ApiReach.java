@@ -38,6 +38,18 @@ final class ApiReach {
                                 .formatted(new ClientEndpoint(tenant).url())));
     }
 
+    /** Returns a false condition for a tenant that is routed by name, and answers only at its Service. */
+    static Optional<Condition> ofRoute(TenantControlPlane tenant) {
+        return Optional.of(tenant)
+                .filter(any -> tenant.networkProfile().isRoutedByName())
+                .map(any -> new Condition(
+                        Condition.API_REACHABLE,
+                        Condition.Status.FALSE,
+                        "NameNotRouted",
+                        "the API server responds at its Service, but not at %s. Remedy: check the proxy, and that no other route has this name"
+                                .formatted(new ClientEndpoint(tenant).url())));
+    }
+
     static Condition outOfReach(URI address, URI service) {
         return new Condition(
                 Condition.API_REACHABLE,

@@ -63,20 +63,23 @@ public record TenantProbe(
         return resource.served()
                 .flatMap(tenant -> certificates.cachedAuthorities().map(authorities -> probe(tenant, authorities)));
     }
-    /** Probes the tenant, and throws if it does not answer. Does nothing for a tenant that has never served clients. */
+    /** Probes the tenant, and throws if it does not answer. Does nothing if it has never served, or hibernates. */
     public void requireAnswer(StoredTenant stored) {
-        stored.resource().flatMap(TenantResource::servedRecord).ifPresent(tenant -> {
-            ProbeResult result = stored.secrets().hasAuthorities()
-                    ? probe(tenant, certificates.authorities(stored.secrets()))
-                    : latest();
-            if (!result.answers()) {
-                throw new HcpException(
-                        ErrorKind.TENANT_API,
-                        "tenant \"%s\" does not answer at %s"
-                                .formatted(tenant.spec().name(), new ClientEndpoint(tenant.spec()).url()),
-                        "check that the tenant is ready, and retry from a host that can reach its address, such as a pod in the under cluster");
-            }
-        });
+        stored.resource()
+                .filter(any -> !resource.isAsleep())
+                .flatMap(TenantResource::servedRecord)
+                .ifPresent(tenant -> {
+                    ProbeResult result = stored.secrets().hasAuthorities()
+                            ? probe(tenant, certificates.authorities(stored.secrets()))
+                            : latest();
+                    if (!result.answers()) {
+                        throw new HcpException(
+                                ErrorKind.TENANT_API,
+                                "tenant \"%s\" does not answer at %s"
+                                        .formatted(tenant.spec().name(), new ClientEndpoint(tenant.spec()).url()),
+                                "check that the tenant is ready, and retry from a host that can reach its address, such as a pod in the under cluster");
+                    }
+                });
     }
 
     private ProbeResult probe(TenantRecord record, TenantPki authorities) {
@@ -106,8 +109,9 @@ public record TenantProbe(
         if (!isReady(answers)) {
             return recordMiss(tenant, address, server);
         }
-        Optional<Condition> misplaced =
-                isReady(outside) ? Optional.empty() : ApiReach.ofNodeAddress(tenant, cluster.objects());
+        Optional<Condition> misplaced = isReady(outside)
+                ? Optional.empty()
+                : ApiReach.ofNodeAddress(tenant, cluster.objects()).or(() -> ApiReach.ofRoute(tenant));
         int end = Math.min(answers.size(), objects.size() + 1);
         ProbeResult result = new ProbeResult(
                 true,

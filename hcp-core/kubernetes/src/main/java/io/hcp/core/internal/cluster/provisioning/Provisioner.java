@@ -50,7 +50,7 @@ public record Provisioner(
         long changesSeen = changes.count();
         data.require(spec, stored.secrets());
         if (isChange) {
-            references.require(spec);
+            references.require(spec, stored);
         } else {
             references.requireAgain(spec, stored);
         }

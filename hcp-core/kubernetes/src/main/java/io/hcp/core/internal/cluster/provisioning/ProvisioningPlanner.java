@@ -15,6 +15,7 @@ import io.hcp.core.internal.cluster.probe.QuotaSteps;
 import io.hcp.core.internal.cluster.render.BlockedIssuers;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,13 @@ public record ProvisioningPlanner(
         ManifestSteps manifests) {
     public StepPlan<ClusterStep> plan(PlanKind kind, ClusterPlanBuilder plan, RequestedChanges requested) {
         spec.plan(plan);
+        if (requested.sleep().staysAsleep()) {
+            endpoint.plan(plan, plan.ids());
+            certificates.plan(plan);
+            requested.sleep().last().accept(plan);
+            return plan.build(kind, new ProvisioningBlockers(plan).toApply());
+        }
+        requested.sleep().first().accept(plan);
         if (requested.position() == RequestedChanges.Position.ALONE) {
             planExpiredCa(plan, requested);
         } else {
@@ -56,6 +64,10 @@ public record ProvisioningPlanner(
         requested.upgrade().ifPresent(change -> blockers.addAll(change.blockers()));
         if (blockers.isEmpty()) {
             blockers.addAll(requested.move().addTo(plan));
+        }
+        requested.sleep().last().accept(plan);
+        if (!plan.hasAny(HibernationTexts.FALL_ASLEEP)) {
+            endpoint.planAfterRollout(plan);
         }
         return plan.build(kind, blockers);
     }

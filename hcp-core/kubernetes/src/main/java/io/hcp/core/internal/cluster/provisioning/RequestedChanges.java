@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The key rotation, the change of the Kubernetes version, the move of the data and the growth of the volumes that are
+ * The key rotation, the change of the Kubernetes version, the move of the data, the growth of the volumes and the change of hibernation that are
  * pending for a tenant. Each adds its own steps to the plan.
  *
  * @param position where the steps of the rotation go
@@ -18,7 +18,8 @@ public record RequestedChanges(
         Position position,
         Optional<VersionChange> upgrade,
         DataMove move,
-        VolumeSteps.Pending volumes) {
+        VolumeSteps.Pending volumes,
+        SleepChange sleep) {
     public static final RequestedChanges NONE = new RequestedChanges(plan -> {}, Position.LAST, Optional.empty());
 
     /** The position of a rotation's steps in the plan. */
@@ -39,19 +40,23 @@ public record RequestedChanges(
     }
 
     public RequestedChanges(Consumer<ClusterPlanBuilder> rotation, Position position, Optional<VersionChange> upgrade) {
-        this(rotation, position, upgrade, DataMove.NONE, VolumeSteps.Pending.NONE);
+        this(rotation, position, upgrade, DataMove.NONE, VolumeSteps.Pending.NONE, SleepChange.NONE);
     }
 
     public RequestedChanges withMove(DataMove change) {
-        return new RequestedChanges(rotation, position, upgrade, change, volumes);
+        return new RequestedChanges(rotation, position, upgrade, change, volumes, sleep);
     }
 
     public RequestedChanges withUpgrade(Optional<VersionChange> change) {
-        return new RequestedChanges(rotation, position, change, move, volumes);
+        return new RequestedChanges(rotation, position, change, move, volumes, sleep);
     }
 
     RequestedChanges withVolumes(VolumeSteps.Pending change) {
-        return new RequestedChanges(rotation, position, upgrade, move, change);
+        return new RequestedChanges(rotation, position, upgrade, move, change, sleep);
+    }
+
+    public RequestedChanges withSleep(SleepChange change) {
+        return new RequestedChanges(rotation, position, upgrade, move, volumes, change);
     }
 
     /** Volumes grow before etcd is touched, but must not delay an urgent rotation unless the quota needs them. */

@@ -48,7 +48,7 @@ public record SpecSteps(
         ClusterDataStores stores) {
 
     private static final Pattern NEWER_FIELDS = Pattern.compile(
-            "\\.(highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy|authorization|ipFamilies|allocateNodeCidrs|(coreDNS|kubeProxy|metricsServer)\\.tolerations|addons\\.imagePullSecrets)\\b");
+            "\\.(hibernated|awakeHours|sharesAddress|gateway|ownRoutes|highAvailability|performanceProfile|rebalance|env|externalTrafficPolicy|authorization|ipFamilies|allocateNodeCidrs|(coreDNS|kubeProxy|metricsServer)\\.tolerations|addons\\.imagePullSecrets)\\b");
 
     void plan(ClusterPlanBuilder plan) {
         plan.add(record(plan), reasonToRecord(plan));

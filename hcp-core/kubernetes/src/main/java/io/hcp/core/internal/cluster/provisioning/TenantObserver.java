@@ -199,7 +199,8 @@ public record TenantObserver(
                         .filter(operation -> Refusal.is(operation)
                                 || operation.steps().stream()
                                         .anyMatch(step -> (step.id().equals(StepIds.AWAIT_ROLLOUT)
-                                                        || step.id().equals(StepIds.AWAIT_ROLLOUT_OF_MOVE))
+                                                        || step.id().equals(StepIds.AWAIT_ROLLOUT_OF_MOVE)
+                                                        || step.id().equals(StepIds.AWAIT_ROUTES))
                                                 && step.state() != StepState.DONE))
                         .isPresent();
     }

@@ -321,6 +321,11 @@ public record TenantResource(ClusterObject object) {
                 .isPresent();
     }
 
+    /** Returns whether the spec names a Gateway, so that the tenant has TLSRoutes. Works for an invalid spec too. */
+    public boolean hasGateway() {
+        return !object.object("spec", "networkProfile", "gateway").isEmpty();
+    }
+
     /**
      * Returns the resources that {@code encryptionAtRest} lists, or their default. Reads the field without parsing the
      * spec, so this also works for an invalid spec.

@@ -42,7 +42,11 @@ public record ClientEndpoint(TenantControlPlane tenant) {
     }
 
     private int port() {
-        return tenant.networkProfile().port().map(Port::number).orElse(PodTopology.PORTS.apiServer());
+        NetworkProfile network = tenant.networkProfile();
+        return network.port()
+                .or(() -> Optional.of(NetworkProfile.ROUTED_PORT).filter(any -> network.isRoutedByName()))
+                .map(Port::number)
+                .orElse(PodTopology.PORTS.apiServer());
     }
 
     /** Returns the IP address that Service {@code kubernetes} in the tenant forwards to. */
@@ -62,11 +66,7 @@ public record ClientEndpoint(TenantControlPlane tenant) {
 
     /** Returns the port of the Service inside the under cluster. */
     public int servicePort() {
-        boolean ofNodes = tenant.networkProfile()
-                .exposure()
-                .filter(ExposureType.NODE_PORT::equals)
-                .isPresent();
-        return ofNodes ? PodTopology.PORTS.apiServer() : port();
+        return PodTopology.servicePort(tenant.networkProfile());
     }
 
     /**

@@ -39,7 +39,11 @@ import java.util.stream.Collectors;
  * @param blueprint the component configs
  */
 public record ControlPlaneObjects(
-        ObjectMetadata metadata, ControlPlaneProfile profile, SecretMounts secrets, Blueprint blueprint) {
+        ObjectMetadata metadata,
+        ControlPlaneProfile profile,
+        SecretMounts secrets,
+        Optional<RouteProxy> routeProxy,
+        Blueprint blueprint) {
     /** The default resource requests of kine. They suffice for up to a few hundred requests per second. */
     private static final ResourceProfile KINE = ResourceProfile.builder()
             .requests(amounts -> amounts.cpu("20m").memory("64Mi"))
@@ -176,6 +180,7 @@ public record ControlPlaneObjects(
         }
         volumes.addAll(secrets.volumes());
         kms().flatMap(KmsContainer::volume).ifPresent(volumes::add);
+        routeProxy.map(RouteProxy::volume).ifPresent(volumes::add);
         profile.additionalVolumes().stream().map(Additions::volume).forEach(volumes::add);
         return pods().spec(profile.registrySettings())
                 .withTerminationGracePeriodSeconds(Probes.ENDING_SECONDS)
@@ -190,6 +195,8 @@ public record ControlPlaneObjects(
                         .toList())
                 .addAllToInitContainers(
                         kms().map(KmsContainer::container).stream().toList())
+                .addAllToInitContainers(
+                        routeProxy.map(RouteProxy::container).stream().toList())
                 .withContainers(programs().stream()
                         .filter(program -> !SIDECARS.contains(program.component()))
                         .map(this::container)

@@ -112,6 +112,12 @@ public record SecretObjects(ObjectMetadata objectMetadata) {
         return secret(metadata, OPAQUE, Map.of("key", key)).withImmutable(true).build();
     }
 
+    /** Renders the Secret of the sidecar. {@code pki} returns a certificate or key by its path. */
+    public Secret routeProxy(RouteProxy proxy, UnaryOperator<String> pki) {
+        ObjectMeta metadata = objectMetadata.owned(objectMetadata.names().routeProxy(), ObjectMetadata.CONTROL_PLANE);
+        return secret(metadata, OPAQUE, proxy.files(pki)).build();
+    }
+
     /** Renders the Secret with the admin kubeconfig, in Cluster API's format. */
     public Secret kubeconfig(String kubeconfig) {
         ObjectMeta metadata = objectMetadata.owned(objectMetadata.names().kubeconfig(), ObjectMetadata.KUBECONFIG);

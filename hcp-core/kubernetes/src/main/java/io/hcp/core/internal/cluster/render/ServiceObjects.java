@@ -20,6 +20,7 @@ import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -47,6 +48,13 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
                 .ifPresent(policy -> service.editSpec()
                         .withExternalTrafficPolicy(policy.toString())
                         .endSpec());
+        if (network.isRoutedByName()) {
+            service.editSpec().addToPorts(port("pods", RouteProxy.PORT).build()).endSpec();
+        }
+        network.gateway()
+                .ifPresent(gateway -> service.editMetadata()
+                        .addToAnnotations(Route.GATEWAY, gateway.name())
+                        .endMetadata());
         if (!TunnelServer.sharesService(tenant)) {
             return service.build();
         }
@@ -71,7 +79,7 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
 
     /**
      * Returns the network settings of the Konnectivity Service. If the spec gives that Service no annotations, it
-     * inherits the annotations of the API servers' Service, except those that request an address or a hostname.
+     * inherits the annotations of the API servers' Service, except those that request a hostname, or an address that is not shared.
      */
     private NetworkProfile annotated(TenantControlPlane tenant) {
         NetworkProfile network = TunnelServer.network(tenant);
@@ -81,7 +89,7 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
         Map<String, String> others = new TreeMap<>(network.serviceAnnotations());
         others.entrySet()
                 .removeIf(annotation -> annotation.getKey().contains("hostname")
-                        || RequestedAddress.isIn(Map.ofEntries(annotation), revision));
+                        || (!network.sharesAddress() && RequestedAddress.isIn(Map.ofEntries(annotation), revision)));
         return network.withServiceAnnotations(others);
     }
 
@@ -94,6 +102,7 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
         place(network, port);
         switch (exposure) {
             case LOAD_BALANCER -> {
+                spec.withAllocateLoadBalancerNodePorts(network.sharesAddress() ? true : null);
                 network.loadBalancerClass().ifPresent(spec::withLoadBalancerClass);
                 network.address()
                         .filter(address -> !NodeProxy.isOfNodes(address))
@@ -104,7 +113,11 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
                         .map(Cidr::toString)
                         .toList());
             }
-            case CLUSTER_IP -> network.address().map(IpAddress::toString).ifPresent(spec::withClusterIP);
+            case CLUSTER_IP ->
+                network.address()
+                        .filter(any -> !network.isRoutedByName())
+                        .map(IpAddress::toString)
+                        .ifPresent(spec::withClusterIP);
             case NODE_PORT -> {
                 // Nothing to set: the address belongs to the nodes, or to a load balancer in front of them.
             }
@@ -125,11 +138,17 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
         }
     }
 
-    /** Sets the spec's port as the node port or as the Service port, depending on the exposure. */
+    /**
+     * Sets the spec's port as the node port, as the Service port, or as both. At a shared address the node port reserves
+     * the port in the whole under cluster. Behind a proxy, it is the proxy's port.
+     */
     private static void place(NetworkProfile network, ServicePortBuilder port) {
         boolean ofNodes =
                 network.exposure().filter(ExposureType.NODE_PORT::equals).isPresent();
-        network.port().map(Port::number).ifPresent(ofNodes ? port::withNodePort : port::withPort);
+        Optional<Integer> number =
+                network.port().filter(any -> !network.isRoutedByName()).map(Port::number);
+        number.filter(any -> ofNodes || network.sharesAddress()).ifPresent(port::withNodePort);
+        number.filter(any -> !ofNodes).ifPresent(port::withPort);
     }
 
     /**

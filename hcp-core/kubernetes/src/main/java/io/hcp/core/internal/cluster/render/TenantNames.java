@@ -56,6 +56,11 @@ public record TenantNames(String namespace, String tenant) {
         return tenant + "-tunnel";
     }
 
+    /** Returns the name of the Secret with the files of the {@link RouteProxy}. */
+    public String routeProxy() {
+        return tenant + "." + RouteProxy.NAME;
+    }
+
     /** Returns the name of etcd's StatefulSet, headless Service and PodDisruptionBudget. */
     public String etcd() {
         return dataStore().map(PodTopology::managedEtcd).orElse(tenant + "-etcd");

@@ -76,7 +76,12 @@ public record TenantObjects(ObjectMetadata metadata, TenantControlPlane tenant, 
     }
 
     public ControlPlaneObjects controlPlane() {
-        return new ControlPlaneObjects(metadata, tenant.controlPlane(), SecretMounts.of(tenant), blueprint);
+        return new ControlPlaneObjects(
+                metadata,
+                tenant.controlPlane(),
+                SecretMounts.of(tenant),
+                RouteProxy.of(metadata.names(), tenant),
+                blueprint);
     }
 
     /**

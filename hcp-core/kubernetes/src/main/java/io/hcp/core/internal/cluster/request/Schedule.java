@@ -63,14 +63,13 @@ public record Schedule(ClusterObject object) {
     }
 
     /**
-     * Builds the TenantSnapshot object for the tenant's most recent due time, or for a later change of its keys. The
+     * Builds the TenantSnapshot object for the tenant's most recent due time, or for a later event such as a change of its keys. The
      * object may not exist in the cluster yet.
      */
-    public ClusterObject last(String tenant, Optional<Instant> keysChanged, Instant now) {
+    public ClusterObject last(String tenant, Optional<Instant> event, Instant now) {
         Optional<String> store = new TenantNames("", tenant).dataStore();
         Instant regular = moment(tenant, now);
-        Instant due = keysChanged
-                .filter(moment -> moment.isAfter(regular) && !moment.isAfter(now))
+        Instant due = event.filter(moment -> moment.isAfter(regular) && !moment.isAfter(now))
                 .orElse(regular);
         return ClusterObject.named(
                         Kind.SNAPSHOT, object.namespace(), tenant + "-" + object.name() + "-" + MOMENT.format(due))

@@ -15,6 +15,8 @@ public record Scheduled(ClusterObject object, Instant moment) {
     /** The tolerated clock skew between machines. */
     public static final Duration SKEW = Duration.ofMinutes(5);
 
+    private static final String AT_HIBERNATION = "hcp.io/at-hibernation";
+
     /**
      * Wraps a TenantSnapshot if a schedule created it, and returns empty otherwise. The snapshot's name must match its
      * schedule label. Names cannot be edited, so changing the label cannot make another schedule delete the snapshot.
@@ -25,6 +27,11 @@ public record Scheduled(ClusterObject object, Instant moment) {
                 .filter(schedule -> object.name().startsWith(tenant + "-" + schedule + "-"))
                 .flatMap(schedule -> Schedule.moment(object))
                 .map(moment -> new Scheduled(object, moment));
+    }
+
+    /** Marks a TenantSnapshot as taken at the start of a hibernation. Such snapshots never replace the regular ones. */
+    public static ClusterObject atHibernation(ClusterObject snapshot) {
+        return snapshot.withAnnotation(AT_HIBERNATION, "true");
     }
 
     public String schedule() {
@@ -50,6 +57,7 @@ public record Scheduled(ClusterObject object, Instant moment) {
                 schedule(),
                 tenant(),
                 String.valueOf(hasFile()),
+                object.annotation(AT_HIBERNATION).orElse(""),
                 hasFile() ? tenantId().orElse("") : "");
     }
 

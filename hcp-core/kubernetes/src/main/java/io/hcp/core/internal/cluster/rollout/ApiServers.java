@@ -7,6 +7,7 @@ import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.core.internal.cluster.gateway.TenantConnection;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
+import io.hcp.core.internal.cluster.record.HibernationState;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.CertificateStore;
 import io.hcp.core.internal.cluster.state.ObjectCache;
@@ -15,6 +16,7 @@ import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.time.Poller;
 import io.hcp.core.internal.time.Time;
@@ -66,10 +68,17 @@ public record ApiServers(
                 .filter(PodView::isReady)
                 .map(PodView::name)
                 .findFirst()
-                .orElseThrow(() -> new HcpException(
+                .orElseThrow(this::noReplica);
+    }
+
+    private HcpException noReplica() {
+        String tenant = workloads.names().tenant();
+        return resource.isAsleep()
+                ? HibernationTexts.needsWaking(tenant)
+                : new HcpException(
                         ErrorKind.TENANT_API,
-                        "no replica of tenant \"" + workloads.names().tenant() + "\" is ready",
-                        "check the logs of kube-apiserver"));
+                        "no replica of tenant \"" + tenant + "\" is ready",
+                        "check the logs of kube-apiserver");
     }
 
     public TenantPki authorities() {
@@ -125,6 +134,11 @@ public record ApiServers(
 
     public void awaitReady(Duration limit) {
         TenantResource tenant = resource.readUnlessFresh(RELIST).orElseGet(resource::require);
+        HibernationState hibernation = HibernationState.of(tenant.object());
+        if (hibernation.since().isPresent()
+                && hibernation.shouldSleep(tenant.spec(), cluster.serverTime(time.instant()))) {
+            throw HibernationTexts.needsWaking(tenant.object().name());
+        }
         long deadline = time.nanoTime() + Time.nanos(limit);
         awaitReady(
                 limit,

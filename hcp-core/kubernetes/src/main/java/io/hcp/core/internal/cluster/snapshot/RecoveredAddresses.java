@@ -27,7 +27,9 @@ final class RecoveredAddresses {
         Optional<String> tunnelName = tenant.addons()
                 .konnectivityHostname()
                 .filter(name -> ClientEndpoint.isNameChosen(TunnelServer.network(tenant), revision));
+        // The ports of a shared address are node ports of the old cluster. They stay, because clients have stored them.
         return tenant.withNetworkProfile(network -> network.address(Optional.empty())
+                        .sharesAddress(false)
                         .hostname(api.hostname().filter(name -> ClientEndpoint.isNameChosen(api, revision))))
                 .withAddons(
                         addons -> addons.konnectivityAddress(Optional.empty()).konnectivityHostname(tunnelName));

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.snapshot;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
@@ -9,12 +10,14 @@ import io.hcp.core.internal.cluster.adoption.OpenAdoption;
 import io.hcp.core.internal.cluster.datastore.ClusterDataStores;
 import io.hcp.core.internal.cluster.deletion.DeletionSteps;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.hibernation.HibernationPlanner;
 import io.hcp.core.internal.cluster.pki.KeyFiles;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.plan.ObservedClusterTenant;
 import io.hcp.core.internal.cluster.provisioning.Provisioner;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningBlockers;
 import io.hcp.core.internal.cluster.provisioning.ProvisioningPlanner;
+import io.hcp.core.internal.cluster.provisioning.SleepChange;
 import io.hcp.core.internal.cluster.provisioning.SpecResolver;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.RunningVersion;
@@ -45,6 +48,7 @@ public record RestorePlanner(
         SpecResolver resolver,
         Provisioner provisioner,
         DeletionSteps deletion,
+        HibernationPlanner hibernation,
         RestoreSteps steps) {
     /** Observes the tenant, checks that the snapshot is compatible, and returns the plan. */
     public StepPlan<ClusterStep> plan(SnapshotSource snapshot) {
@@ -54,7 +58,7 @@ public record RestorePlanner(
         TenantControlPlane spec =
                 resolver.resolve(specToRestore(restoration, stored), stored, Optional.of(restoration));
         requireLocation(spec, stored);
-        provisioner.references().requireToRestore(spec);
+        provisioner.references().requireToRestore(spec, stored);
         StorePart.requireFits(stores, spec, restoration, stored.resource().isEmpty(), clock.serverTime());
         StoredTenant running = stored.resource().isEmpty() ? stored : reader.withWorkloadsOfPods(stored);
         ClusterPlanBuilder plan = new ClusterPlanBuilder(
@@ -64,7 +68,7 @@ public record RestorePlanner(
                         .observer()
                         .observe(running, spec, provisioner.inspector().latest()));
         plan.setStoredDataStore(stored.requestedDataStore());
-        addSteps(plan, restoration, provisioner.planner());
+        addSteps(plan, restoration, hibernation.awake(stored));
         return plan.build(PlanKind.RESTORE, blockers(plan, stored, restoration.head()));
     }
     /** Throws if the tenant has moved, and its spec or the snapshot that recreates it names an earlier datastore. */
@@ -92,10 +96,12 @@ public record RestorePlanner(
      * Adds the steps of the restore. The control plane is stopped while the data is replaced, because its components
      * cache the old data.
      */
-    private void addSteps(ClusterPlanBuilder plan, Restoration restoration, ProvisioningPlanner provisioning) {
+    private void addSteps(ClusterPlanBuilder plan, Restoration restoration, SleepChange sleep) {
+        ProvisioningPlanner provisioning = provisioner.planner();
         ObservedClusterTenant observed = plan.observed();
         boolean hasOwnEtcd = plan.spec().dataStore().name().isEmpty();
         plan.add(steps.verify(restoration), "a damaged snapshot must not overwrite any data");
+        sleep.first().accept(plan);
         plan.add(steps.mark(restoration), "no API server may start until all data is restored");
         TenantSecrets secrets = reader.cache().secrets();
         KeyFiles files = new KeyFiles(restoration.head().secrets());
@@ -205,8 +211,19 @@ public record RestorePlanner(
                         spec,
                         head.tenant().renderRevision(),
                         restoration.source().addresses())
-                : spec.withNetworkProfile(
-                        network -> network.address(Optional.empty()).hostname(Optional.empty()));
+                : withNewEndpoint(spec);
+    }
+
+    /** A copy of a tenant behind a proxy has no name to be routed by, so it is reachable only in the under cluster. */
+    private static TenantControlPlane withNewEndpoint(TenantControlPlane spec) {
+        NetworkProfile network = spec.networkProfile().withHostname(Optional.empty());
+        if (network.sharesAddress()) {
+            return spec.withNetworkProfile(network.withPort(Optional.empty()))
+                    .withAddons(spec.addons().withKonnectivityPort(Optional.empty()));
+        }
+        return spec.withNetworkProfile(network.withAddress(Optional.empty())
+                .withGateway(Optional.empty())
+                .withOwnRoutes(false));
     }
     /**
      * Drops a version that the spec asks for but the tenant does not run yet, because a restore would start it without

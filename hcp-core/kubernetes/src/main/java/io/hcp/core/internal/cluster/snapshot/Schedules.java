@@ -4,6 +4,7 @@ import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.HibernationState;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
@@ -34,18 +35,27 @@ public final class Schedules {
     private final Map<String, Schedule> schedules = new ConcurrentHashMap<>();
     private final Map<String, Tenant> tenants = new ConcurrentHashMap<>();
     private final Map<String, Scheduled> snapshots = new ConcurrentHashMap<>();
+    private final Map<String, Sleep> sleeps = new ConcurrentHashMap<>();
+
+    /** The latest hibernation of a tenant. */
+    private record Sleep(Instant since, Instant lastSeen) {}
 
     /**
      * The fields of a tenant that scheduling needs. Only these are kept, because the whole custom resource is large.
      */
     private record Tenant(
-            boolean ready, Optional<String> id, Optional<Instant> created, Optional<Instant> keysChanged) {
+            boolean ready,
+            Optional<String> id,
+            Optional<Instant> created,
+            Optional<Instant> keysChanged,
+            Optional<Instant> asleepSince) {
         static Tenant of(ClusterObject object) {
             return new Tenant(
-                    serves(object),
+                    serves(object) && !HibernationState.isAsleep(object),
                     AssignedFields.tenantId(object),
                     Schedules.created(object),
-                    new TenantResource(object).keysChangedAt());
+                    new TenantResource(object).keysChangedAt(),
+                    HibernationState.of(object).since());
         }
 
         /**
@@ -97,6 +107,7 @@ public final class Schedules {
             schedules.remove(object.name());
         } else if (object.kind().equals(Kind.TENANT)) {
             tenants.remove(object.name());
+            sleeps.remove(object.name());
         } else if (object.kind().equals(Kind.SNAPSHOT)) {
             snapshots.remove(object.name());
         }
@@ -115,8 +126,9 @@ public final class Schedules {
         Map<String, Tenant> covered = new LinkedHashMap<>(tenants);
         covered.keySet().removeIf(name -> !schedule.isFor(name));
         schedule.dataStores()
-                .forEach(store ->
-                        covered.put(store, new Tenant(true, Optional.empty(), Optional.empty(), Optional.empty())));
+                .forEach(store -> covered.put(
+                        store,
+                        new Tenant(true, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())));
         return covered;
     }
 
@@ -194,17 +206,28 @@ public final class Schedules {
         Duration limit = schedule.interval().multipliedBy(3).dividedBy(2);
         List<Overdue> overdue = new ArrayList<>();
         covered(schedule).forEach((name, tenant) -> {
+            tenant.asleepSince().ifPresent(since -> sleeps.put(name, new Sleep(since, now)));
             Optional<Instant> last = Optional.ofNullable(newest.get(List.of(schedule.name(), name)));
             Instant since = Stream.of(last.or(tenant::created), created(schedule.object()))
                     .flatMap(Optional::stream)
                     .max(Comparator.naturalOrder())
                     .orElse(begun);
-            if (since.plus(limit).isBefore(now)) {
+            if (since.plus(limit).isBefore(now) && !isCurrentDespiteSleep(name, last, now)) {
                 overdue.add(new Overdue(name, last, tenant.ready()));
             }
         });
         overdue.sort(Comparator.comparing(Overdue::tenant));
         return overdue;
+    }
+
+    /** A snapshot from after the tenant fell asleep has all its data, until shortly after the tenant has woken. */
+    private boolean isCurrentDespiteSleep(String name, Optional<Instant> last, Instant now) {
+
+        return Optional.ofNullable(sleeps.get(name))
+                .filter(sleep ->
+                        sleep.lastSeen().plus(HibernationState.BRIEF_WAKE).isAfter(now))
+                .flatMap(sleep -> last.filter(moment -> !moment.isBefore(sleep.since())))
+                .isPresent();
     }
 
     /**

@@ -25,6 +25,9 @@ public record StatusView(ClusterObject object) {
     /** The reason of condition {@code Ready} while the tenant's address does not answer. */
     public static final String NOT_ANSWERING = "NotAnswering";
 
+    /** The phase of a tenant that has fallen asleep. */
+    public static final String HIBERNATED = "Hibernated";
+
     private static final Logger LOG = LoggerFactory.getLogger(StatusView.class);
 
     public Optional<Condition> condition(String type) {

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.state;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.TenantResource;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -39,9 +41,18 @@ public record TenantReader(
     }
 
     private static List<Kind> kinds(TenantResource tenant) {
-        return tenant.hasNetworkPolicy()
-                ? Stream.concat(KINDS.stream(), Stream.of(Kind.NETWORK_POLICY)).toList()
-                : KINDS;
+        return Stream.of(
+                        KINDS.stream(),
+                        Stream.of(Kind.NETWORK_POLICY).filter(any -> tenant.hasNetworkPolicy()),
+                        Stream.of(Kind.TLS_ROUTE).filter(any -> tenant.hasGateway()))
+                .flatMap(kinds -> kinds)
+                .toList();
+    }
+
+    /** The plan reports a missing Gateway API, so that is no error here. */
+    private List<ClusterObject> list(Kind kind) {
+        Supplier<List<ClusterObject>> request = () -> objects.list(kind, names.labels());
+        return kind.equals(Kind.TLS_ROUTE) ? OptionalRequest.orElse(List.of(), request) : request.get();
     }
     /**
      * Reads the state that a deletion needs. If the deletion keeps no data, no objects are listed, because they are
@@ -104,9 +115,7 @@ public record TenantReader(
         TenantSecrets secrets = cache.readSecrets();
         List<ClusterObject> claims = workloads.claims();
         Map<String, ClusterObject> live = new TreeMap<>();
-        kinds.stream()
-                .flatMap(kind -> objects.list(kind, names.labels()).stream())
-                .forEach(object -> live.put(object.id(), object));
+        kinds.stream().flatMap(kind -> list(kind).stream()).forEach(object -> live.put(object.id(), object));
         // The data record among the Secrets may have corrected the custom resource.
         StoredTenant stored =
                 new StoredTenant(tenant.map(first -> resource.known().orElse(first)), secrets, claims, live);

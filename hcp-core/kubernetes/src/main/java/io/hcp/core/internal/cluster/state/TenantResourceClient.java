@@ -13,6 +13,7 @@ import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.record.HibernationState;
 import io.hcp.core.internal.cluster.record.ReconciledSpec;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
@@ -286,8 +287,13 @@ public final class TenantResourceClient {
         return status().filter(status -> status.isFalse(type)).isPresent();
     }
 
+    /** Returns the tenant if its API should answer: it has served, and does not hibernate. */
     public Optional<TenantRecord> served() {
-        return known().flatMap(TenantResource::servedRecord);
+        return known().filter(any -> !isAsleep()).flatMap(TenantResource::servedRecord);
+    }
+
+    public boolean isAsleep() {
+        return seen.filter(HibernationState::isAsleep).isPresent();
     }
     /** Returns the error to throw if another client has changed the spec since the plan was made. */
     public HcpException changedMeanwhile() {

@@ -87,7 +87,10 @@ public final class ClusterJournal implements Journal {
                         .filter(resource -> resource.object().observedGeneration()
                                         < resource.object().generation()
                                 || new StatusView(resource.object()).isNotAnswering() != isSilent()
-                                || !StatusConditions.isValidityPublished(resource.object()))
+                                || !StatusConditions.isValidityPublished(resource.object())
+                                || !new StatusView(resource.object())
+                                        .condition(Condition.HIBERNATED)
+                                        .equals(HibernationCondition.of(resource.object(), time.instant())))
                         .isEmpty();
     }
 

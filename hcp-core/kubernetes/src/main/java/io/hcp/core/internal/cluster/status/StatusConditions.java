@@ -48,6 +48,12 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
     List<Object> of(OperationReport operation, StatusFacts facts, OperationBaseline baseline) {
         List<Map<String, Object>> work = ofWork(operation, facts, baseline);
         List<Object> all = new ArrayList<>(work);
+        HibernationCondition.of(object, now).ifPresent(hibernation -> {
+            all.add(condition(hibernation));
+            if (hibernation.status() == Condition.Status.TRUE) {
+                all.set(0, condition(Condition.READY, "False", hibernation.reason(), hibernation.message()));
+            }
+        });
         boolean stalled = Refusal.is(operation) || baseline.refusalOf(object).isPresent();
         work.stream()
                 .filter(known -> Condition.RECONCILED.equals(known.get("type")) && "False".equals(known.get("status")))
@@ -185,6 +191,7 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
         };
     }
 
+    /** Returns {@code Ready} and {@code Reconciled}, in this order. */
     private List<Map<String, Object>> ofWork(OperationReport operation, StatusFacts facts, OperationBaseline baseline) {
         boolean deletion = operation.kind() == PlanKind.DELETE;
         boolean done = operation.state() == OperationState.DONE && !deletion;

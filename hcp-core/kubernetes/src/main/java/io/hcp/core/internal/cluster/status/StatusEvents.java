@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.status;
 
 import io.hcp.api.Condition;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.plan.HibernationTexts;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -72,7 +73,7 @@ final class StatusEvents {
     }
 
     private static boolean isWarning(String reason) {
-        return !reason.equals("Deleting");
+        return !reason.equals("Deleting") && !reason.equals(HibernationTexts.REASON);
     }
 
     private static boolean isUnderWay(Map<String, Object> condition) {

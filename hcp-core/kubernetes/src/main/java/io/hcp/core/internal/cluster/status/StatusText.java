@@ -8,6 +8,7 @@ import io.hcp.api.progress.StepReport;
 import io.hcp.api.progress.StepState;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.AssignedFields;
+import io.hcp.core.internal.cluster.record.HibernationState;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.state.Finding;
 import io.hcp.core.internal.cluster.state.StatusView;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Renders the status of a tenant's custom resource. No I/O. */
 public final class StatusText {
@@ -37,7 +39,9 @@ public final class StatusText {
         status.put("observedGeneration", baseline.observed(object));
         boolean silent = checksNothing(operation) && facts.waiting().isPresent();
         boolean blocked = silent || baseline.refusalOf(object).isPresent(); // A user has to intervene.
-        status.put("phase", blocked ? "Blocked" : isWaitingForKeys(operation, facts) ? "Ready" : phase(operation));
+        String phase = blocked ? "Blocked" : isWaitingForKeys(operation, facts) ? "Ready" : phase(operation);
+        boolean isAsleep = HibernationState.isAsleep(object);
+        status.put("phase", isAsleep && phase.equals("Ready") ? StatusView.HIBERNATED : phase);
         String step = step(operation);
         if (step.isEmpty()) {
             status.remove("step");
@@ -51,7 +55,9 @@ public final class StatusText {
         facts.certificates()
                 .flatMap(Certificates::expiry)
                 .ifPresent(moment -> status.put(StatusView.CERTIFICATE_EXPIRY, moment.toString()));
-        if (facts.replicas() >= 0) {
+        if (isAsleep) {
+            Stream.of("replicas", "updatedReplicas", "readyReplicas").forEach(count -> status.put(count, 0L));
+        } else if (facts.replicas() >= 0) {
             status.put("replicas", facts.replicas());
             status.put("updatedReplicas", facts.updated());
             status.put("readyReplicas", facts.ready());

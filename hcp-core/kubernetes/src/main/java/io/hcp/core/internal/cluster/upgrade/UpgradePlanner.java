@@ -80,9 +80,10 @@ public record UpgradePlanner(TenantResourceClient resource, UpgradeSteps steps, 
                 : Position.INSTEAD_OF_REPLICA_ROLL;
     }
 
-    /** Replicas that do not answer the preflight checks may need other steps of the plan, such as new certificates. */
+    /** Replicas that do not answer the preflight checks may need other steps of the plan, such as new certificates or the end of hibernation. */
     private static boolean needsRepair(List<Obstacle> blockers) {
-        return blockers.stream().anyMatch(blocker -> blocker.kind() == ErrorKind.TENANT_API);
+        return blockers.stream()
+                .anyMatch(blocker -> blocker.kind() == ErrorKind.TENANT_API || blocker.kind() == ErrorKind.CONFLICT);
     }
 
     private static boolean changesEtcd(KubernetesVersion from, KubernetesVersion to) {

@@ -15,6 +15,7 @@ import io.hcp.core.internal.cluster.rollout.ApiServers;
 import io.hcp.core.internal.cluster.upgrade.PendingUpgrade.Findings;
 import io.hcp.core.internal.cluster.view.KubeletVersion;
 import io.hcp.core.internal.cluster.view.PodView;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.rules.ClusterRules;
 import io.hcp.core.internal.usage.DeprecatedApi;
@@ -65,6 +66,10 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
      */
     List<Obstacle> ofTenant(TenantControlPlane tenant, Upgrade upgrade) {
 
+        if (apiServers.resource().isAsleep()) {
+            HcpException asleep = HibernationTexts.needsWaking(tenant.name());
+            return List.of(new Obstacle(asleep.kind(), asleep.problem(), asleep.remedy()));
+        }
         List<PodView> pods = apiServers.list();
         List<String> missing = apiServers.notReady(tenant, pods);
         if (!missing.isEmpty()) {
@@ -91,6 +96,12 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
         KubernetesVersion version = spec.kubernetesVersion();
         if (version.minor() == running.minor()) {
             return Findings.NONE;
+        }
+        if (apiServers.resource().isAsleep()) {
+            return Findings.blocking(new Obstacle(
+                    ErrorKind.CONFLICT,
+                    "the upgrade to " + version + " is checked and planned once the tenant is awake",
+                    "reconcile the tenant"));
         }
         List<PodView> pods = apiServers.list().stream().filter(PodView::isReady).toList();
         if (pods.isEmpty()) {

@@ -198,11 +198,12 @@ public record UpgradeSteps(
         });
     }
 
-    /** Reports a blocker of the upgrade at the end of a plan that has more urgent work. */
+    /** Reports a blocker of the upgrade at the end of a plan that has more urgent work. After a conflict, the engine plans again. */
     ClusterStep refuse(Obstacle blocker) {
-        return ClusterStep.of("refuse upgrade", WRITE, context -> {
-            throw blocker.asException();
-        });
+        return ClusterStep.of(
+                blocker.kind() == ErrorKind.CONFLICT ? "plan upgrade" : "refuse upgrade", WRITE, context -> {
+                    throw blocker.asException();
+                });
     }
 
     /** Writes a version to the spec, unless the spec names the target. Throws if the upgrade is not as planned. */

@@ -56,6 +56,18 @@ public record ServiceView(ClusterObject object) {
                 .orElse(0);
     }
 
+    public boolean hasPort(Port port) {
+        return has("port", port);
+    }
+
+    public boolean hasNodePort(Port port) {
+        return has("nodePort", port);
+    }
+
+    private boolean has(String field, Port port) {
+        return object.parts("spec", "ports").stream().anyMatch(found -> found.number(field) == port.number());
+    }
+
     public Optional<Port> port(String name) {
         return object.parts("spec", "ports").stream()
                 .filter(port -> port.text("name").equals(Optional.of(name)))

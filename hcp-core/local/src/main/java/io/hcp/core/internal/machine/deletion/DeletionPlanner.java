@@ -104,12 +104,16 @@ public final class DeletionPlanner {
         if (!observed.leavesSnapshot() || !silent) {
             return Optional.empty();
         }
+        boolean mayHibernate = spec.lifecycle()
+                .hibernated()
+                .orElse(spec.lifecycle().awakeHours().isPresent());
         return Optional.of(
                 observed.datastorePresent()
                         ? new Obstacle(
                                 ErrorKind.BLOCKED,
                                 "the etcd of " + tenant() + " is not running, so the final snapshot cannot be taken",
-                                "call reconcile(\"" + spec.name() + "\") first, which starts etcd")
+                                "call %s(\"%s\") first, which starts etcd"
+                                        .formatted(mayHibernate ? "wake" : "reconcile", spec.name()))
                         : new Obstacle(
                                 ErrorKind.BLOCKED,
                                 "the datastore of " + tenant() + " is missing, so the final snapshot cannot be taken",

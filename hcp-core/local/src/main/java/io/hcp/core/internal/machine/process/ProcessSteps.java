@@ -15,11 +15,13 @@ import io.hcp.core.internal.machine.state.Readiness;
 import io.hcp.core.internal.machine.state.RecordEditor;
 import io.hcp.core.internal.machine.step.LocalStep;
 import io.hcp.core.internal.machine.step.StepContext;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -63,6 +65,15 @@ public record ProcessSteps(Machine machine, TenantGateways gateways, RecordEdito
     LocalStep stop(Component component) {
         return LocalStep.of(stopId(component), Duration.ofMillis(1_500), context -> stopNow(context.lease(), component))
                 .withComponent(component);
+    }
+
+    /** Returns the step that stops all components of a tenant that hibernates, clients first. */
+    public LocalStep fallAsleep() {
+        return LocalStep.of(HibernationTexts.FALL_ASLEEP, Duration.ofSeconds(3), context -> {
+            ProcessPlanner.reversed(EnumSet.allOf(Component.class))
+                    .forEach(component -> stopNow(context.lease(), component));
+            return "no process is left";
+        });
     }
 
     /** Stops all processes of a component immediately. Other steps call this as part of their work. */

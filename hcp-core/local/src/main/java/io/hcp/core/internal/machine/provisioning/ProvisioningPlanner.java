@@ -12,12 +12,16 @@ import io.hcp.core.internal.machine.state.MachineBlueprint;
 import io.hcp.core.internal.machine.state.ObservedMachineTenant;
 import io.hcp.core.internal.machine.step.LocalStep;
 import io.hcp.core.internal.plan.Changes;
+import io.hcp.core.internal.plan.HibernationTexts;
 import io.hcp.core.internal.plan.StepReasons;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.SleepTimes;
 import io.hcp.core.internal.step.StepPlan;
 import io.hcp.core.internal.step.StepPlanBuilder;
 import io.hcp.konnectivity.TunnelServer;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -57,14 +61,37 @@ public final class ProvisioningPlanner {
         this.starting = starting();
     }
 
-    public StepPlan<LocalStep> plan(PlanKind kind) {
-        planSteps();
+    /** Makes the plan. {@code now} decides whether the tenant's awake hours let it run. */
+    public StepPlan<LocalStep> plan(PlanKind kind, Instant now) {
+        boolean sleeps = new SleepTimes(desired).isAsleep(now);
+        boolean needsProcesses = !sleeps || hasWorkForProcesses();
+        if (needsProcesses) {
+            planSteps();
+        } else {
+            plan.add(steps.record(), reasons.toRecord());
+            planCertificates(plan.ids());
+        }
+        if (sleeps && (needsProcesses || !observed.running().isEmpty())) {
+            plan.add(processes.steps().fallAsleep(), HibernationTexts.toFallAsleep(desired));
+        }
         return plan.build(
                 kind,
                 Changes.between(observed.record().map(TenantRecord::spec), desired),
                 new MachineBlockers(desired, observed).toApply(),
-                MachineImpact.apiDowntime(plan.planSteps(), observed),
+                sleeps ? Duration.ZERO : MachineImpact.apiDowntime(plan.planSteps(), observed),
                 digest -> observed.addTo(digest, digests));
+    }
+
+    /** Returns whether a tenant that should sleep must first run, because it has never run with this spec. */
+    private boolean hasWorkForProcesses() {
+        return !observed.bootstrapped()
+                || observed.retained()
+                || observed.addonsOutdated()
+                || reasons.toCreateKey().isPresent()
+                || observed.record()
+                        .map(record -> new SleepTimes(record.servedSpec()).withoutLifecycle())
+                        .filter(new SleepTimes(desired).withoutLifecycle()::equals)
+                        .isEmpty();
     }
 
     private Set<Component> starting() {

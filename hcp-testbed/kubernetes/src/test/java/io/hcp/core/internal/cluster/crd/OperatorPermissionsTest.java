@@ -48,6 +48,7 @@ class OperatorPermissionsTest extends RequestedPods {
         createAgainstAQuota();
         createAndDeleteADatabase();
         loseANode();
+        routeByName();
 
         FakeUnderCluster operator = instances.element().cluster;
         SortedSet<String> used = new TreeSet<>(Rights.NOT_SIMULATED);
@@ -134,6 +135,19 @@ class OperatorPermissionsTest extends RequestedPods {
                 .build();
         apply(DataStoreResource.fresh("tenants", store).object());
         world.destroy("DataStore databases");
+        rest(Duration.ofMinutes(2));
+    }
+
+    private void routeByName() {
+        ClusterObject routed = description("routed")
+                .with(
+                        Map.of("hostname", "routed.k8s.example", "gateway", Map.of("name", "shared")),
+                        "spec",
+                        "networkProfile");
+        instances.element().cluster.answerLate("apply " + Kind.TLS_ROUTE, 1);
+        apply(routed.with(true, "spec", "addons", "konnectivity", "enabled"));
+        apply(routed);
+        world.destroy("TenantControlPlane routed");
         rest(Duration.ofMinutes(2));
     }
 }

@@ -60,7 +60,7 @@ public final class NetworkRules {
     private static void hostname(TenantControlPlane tenant, Problems problems) {
         NetworkProfile network = tenant.networkProfile();
         network.hostname().ifPresent(name -> {
-            if (network.exposure().filter(ExposureType.CLUSTER_IP::equals).isPresent()) {
+            if (network.exposure().filter(ExposureType.CLUSTER_IP::equals).isPresent() && !network.isRoutedByName()) {
                 problems.add(
                         "NotWithClusterIp",
                         PATH + "hostname",

@@ -17,6 +17,8 @@ import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,15 +52,13 @@ public final class FabricFollowing implements Following {
     /**
      * Returns the kinds and labels that select tenants and their objects.
      *
-     * @param policies whether RBAC allows watching NetworkPolicies
+     * @param mayWatch whether an optional kind exists, and RBAC allows watching it
      */
-    public static Map<Kind, String> ofTenants(boolean policies) {
+    public static Map<Kind, String> ofTenants(Predicate<Kind> mayWatch) {
         Map<Kind, String> labels = new LinkedHashMap<>();
         labels.put(Kind.TENANT, "");
-        Kind.OWNED.forEach(kind -> labels.put(kind, ObjectMetadata.TENANT_LABEL));
-        if (policies) {
-            labels.put(Kind.NETWORK_POLICY, ObjectMetadata.TENANT_LABEL);
-        }
+        Stream.concat(Kind.OWNED.stream(), Kind.OPTIONAL.stream().filter(mayWatch))
+                .forEach(kind -> labels.put(kind, ObjectMetadata.TENANT_LABEL));
         return labels;
     }
 

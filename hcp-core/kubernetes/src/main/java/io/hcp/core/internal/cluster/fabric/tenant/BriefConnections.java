@@ -20,10 +20,12 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
@@ -101,6 +103,16 @@ public record BriefConnections(Clock clock, Duration limit) implements Endpoints
         } catch (IOException | IllegalArgumentException e) {
             LOG.debug("cannot read the storage usage from {}: {}", server, e.toString());
             return new StoredSize();
+        }
+    }
+
+    @Override
+    public Optional<X509Certificate> certificate(String hostname, int port) {
+        try {
+            return ServedCertificateProbe.named(hostname, port, SILENCE);
+        } catch (IOException e) {
+            LOG.debug("{}:{} does not answer: {}", hostname, port, e.toString());
+            return Optional.empty();
         }
     }
 

@@ -30,21 +30,31 @@ final class ServedCertificateProbe implements X509TrustManager {
      * @param limit the connect and read timeout
      */
     static Optional<X509Certificate> at(InetSocketAddress server, Duration limit) throws IOException {
+        return at(server, "", limit);
+    }
+
+    /** Like {@link #at(InetSocketAddress, Duration)}, and sends the host name as the TLS server name. */
+    static Optional<X509Certificate> named(String hostname, int port, Duration limit) throws IOException {
+        return at(new InetSocketAddress(hostname, port), hostname, limit);
+    }
+
+    private static Optional<X509Certificate> at(InetSocketAddress server, String name, Duration limit)
+            throws IOException {
         ServedCertificateProbe probe = new ServedCertificateProbe();
         int millis = (int) limit.toMillis();
         try (Socket plain = new Socket(Proxy.NO_PROXY)) {
             plain.connect(server, millis);
             plain.setSoTimeout(millis);
-            probe.shakeHands(plain);
+            probe.shakeHands(plain, name);
         }
         return Optional.ofNullable(probe.certificate);
     }
 
-    private void shakeHands(Socket plain) throws IOException {
+    private void shakeHands(Socket plain, String name) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {this}, null);
-            SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, "", plain.getPort(), true);
+            SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, name, plain.getPort(), true);
             socket.startHandshake();
         } catch (SSLException e) {
             // A server that requires a client certificate fails the handshake. That is fine, because the server has

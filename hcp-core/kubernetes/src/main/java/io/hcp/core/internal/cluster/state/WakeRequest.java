@@ -1,0 +1,43 @@
+package io.hcp.core.internal.cluster.state;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.gateway.ConflictRetry;
+import io.hcp.core.internal.cluster.record.HibernationState;
+import io.hcp.core.internal.cluster.record.TenantResource;
+import io.hcp.core.internal.gateway.Lease;
+import io.hcp.core.internal.spec.value.SleepTimes;
+import java.time.Instant;
+
+/**
+ * Lets work that holds no lease of a tenant ask for a running API. The process that reconciles the tenant wakes it.
+ *
+ * @param lease the lease of that work
+ */
+public record WakeRequest(ClusterObjects objects, Lease lease) {
+    /** Wakes the tenant, or keeps it from falling asleep. Returns whether the caller must wait for its API. */
+    @CanIgnoreReturnValue
+    public boolean send(String tenant, Instant now) {
+        return ConflictRetry.run(() -> objects.get(Kind.TENANT, tenant)
+                .filter(object -> !object.isDeleting() && needsRequest(object, now))
+                .map(object -> {
+                    ClusterObject kept = HibernationState.keptAwake(object, now);
+                    if (!kept.equals(object)) {
+                        objects.replace(lease, kept);
+                    }
+                    return HibernationState.isAsleep(object)
+                            || new StatusView(object).phase().equals("Progressing");
+                })
+                .orElse(false));
+    }
+
+    private static boolean needsRequest(ClusterObject tenant, Instant now) {
+        return HibernationState.isAsleep(tenant)
+                || new TenantResource(tenant)
+                        .recordIfIntact()
+                        .filter(record -> new SleepTimes(record.spec()).isAsleep(now))
+                        .isPresent();
+    }
+}
