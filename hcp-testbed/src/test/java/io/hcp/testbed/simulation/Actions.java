@@ -17,6 +17,7 @@ record Actions(
         NodeFaults nodes,
         LabelUpdates updates,
         Moves moves,
+        Sleeps sleeps,
         ManagedStore managed,
         Model model) {
     /** The step had no object to act on. */
@@ -77,6 +78,8 @@ record Actions(
             case ENTER_MANAGED_ETCD ->
                 managed.isDeclared() ? moves.request(process, ManagedStore.NAME, choice) : managed.create(choice);
             case MANAGED_ETCD_FAULT -> managed.disturb(process, choice);
+            case HIBERNATE -> sleeps.request(process, choice);
+            case SHARE_ADDRESS -> commands.shareAddress(choice);
             case BUCKET -> calls.snapshot(process);
         };
     }

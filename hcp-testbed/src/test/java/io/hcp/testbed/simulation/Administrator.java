@@ -36,6 +36,16 @@ record Administrator(UnderWorld world) {
         // An object from a backup has no field managers, so that applying would not remove the invalid fields.
         Optional.ofNullable(world.objects().get(Kind.TENANT + " " + tenant.name()))
                 .ifPresent(found -> update(withDataStore(found, tenant)
+                        .with(tenant.lifecycle().hibernated().orElse(null), "spec", "lifecycle", "hibernated")
+                        .with(
+                                tenant.lifecycle()
+                                        .awakeHours()
+                                        .map(any -> found.object("spec", "lifecycle")
+                                                .get("awakeHours"))
+                                        .orElse(null),
+                                "spec",
+                                "lifecycle",
+                                "awakeHours")
                         .with(null, "spec", "kubernetes", "featureGates")
                         .with(null, "spec", "networkProfile", "namedCertificates")));
         world.applyAsOther(new ClusterObject(Kind.TENANT, TenantSchema.TENANT.write(tenant))

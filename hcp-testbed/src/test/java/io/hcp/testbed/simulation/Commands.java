@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.adoption.KamajiTenant;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
@@ -106,6 +107,15 @@ final class Commands {
         String resources = platform.encrypt(choice);
         administrator.apply(platform.tenant());
         return resources;
+    }
+
+    String shareAddress(Random choice) {
+        String change = platform.shareAddress(
+                model.tenant()
+                        .flatMap(tenant -> AssignedFields.merge(tenant).text("spec", "networkProfile", "address")),
+                choice);
+        administrator.apply(platform.tenant());
+        return change;
     }
 
     String applyForeignSecret() {

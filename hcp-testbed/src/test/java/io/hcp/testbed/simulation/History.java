@@ -42,7 +42,9 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
             Action.KUBECTL_FLEET,
             Action.MOVE,
             Action.ENTER_MANAGED_ETCD,
-            Action.MANAGED_ETCD_FAULT);
+            Action.MANAGED_ETCD_FAULT,
+            Action.HIBERNATE,
+            Action.SHARE_ADDRESS);
 
     enum Store {
         ONE_MEMBER,
@@ -122,7 +124,11 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
         /** Creates the {@link ManagedStore}, or moves the tenant into it if it exists. */
         ENTER_MANAGED_ETCD,
         /** Changes or damages the {@link ManagedStore}. */
-        MANAGED_ETCD_FAULT
+        MANAGED_ETCD_FAULT,
+        /** See {@link Sleeps}. */
+        HIBERNATE,
+        /** Puts the tenant behind a Gateway, or lets it share its address. */
+        SHARE_ADDRESS
     }
 
     /**
@@ -167,7 +173,8 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                                 updates(seed, actions),
                                 fleetRequests(seed, actions),
                                 moves(seed, actions),
-                                managedEtcd(seed, actions))
+                                managedEtcd(seed, actions),
+                                sleeps(seed, actions))
                         .flatMap(part -> part)
                         .toList());
     }
@@ -227,6 +234,15 @@ public record History(long seed, Store store, DeletionPolicy policy, List<Step> 
                         : step(
                                 i % 2 == 0 ? Action.MANAGED_ETCD_FAULT : i == 7 ? Action.MOVE : oneOf(actions, random),
                                 random));
+    }
+
+    /** Returns further steps for a quarter of the seeds, like {@link #olderObjects}. Half of them share an address first. */
+    private static Stream<Step> sleeps(long seed, List<Action> actions) {
+        Random random = new Random(new SplittableRandom(~seed).split().split().nextLong());
+        return IntStream.range(seed % 8 == 2 ? 0 : 2, seed % 4 == 2 ? 10 : 0)
+                .mapToObj(i -> step(
+                        i == 0 ? Action.SHARE_ADDRESS : i % 3 == 2 ? Action.HIBERNATE : oneOf(actions, random),
+                        random));
     }
 
     private static Step step(Action action, Random random) {

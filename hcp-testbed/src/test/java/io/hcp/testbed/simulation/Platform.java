@@ -6,7 +6,9 @@ import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.EncryptionAtRest;
 import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.EtcdProfile;
+import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.KubernetesVersion;
+import io.hcp.api.model.LifecycleProfile;
 import io.hcp.api.model.PostgresqlLogin;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.model.Upgrade;
@@ -20,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * The desired specs, as stored in Git or a platform's database. Tenant acme and its neighbour reach the same server
@@ -71,6 +74,24 @@ final class Platform {
         }
         DataStoreProfile moved = Stores.at(tenant, location).dataStore().movedTo(target);
         tenant = tenant.withDataStore(Stores.hasOwnEtcd(moved) ? moved.withEtcd(etcd) : moved);
+    }
+
+    void changeLifecycle(UnaryOperator<LifecycleProfile> change) {
+        tenant = tenant.withLifecycle(change.apply(tenant.lifecycle()));
+    }
+
+    /** Puts the tenant behind a Gateway, or lets it share {@code address}. */
+    String shareAddress(Optional<String> address, Random choice) {
+        if (kind == History.Store.ADOPTED) {
+            return Actions.NOTHING;
+        }
+        Optional<String> shared = address.filter(any -> choice.nextBoolean());
+        tenant = shared.map(
+                        known -> tenant.withNetworkProfile(n -> n.address(known).sharesAddress(true)))
+                .orElseGet(() -> tenant.withNetworkProfile(n -> n.exposure(ExposureType.CLUSTER_IP)
+                        .hostname("acme.k8s.example")
+                        .gateway(g -> g.name("shared"))));
+        return shared.orElse("Gateway");
     }
 
     /** Returns the spec with which the tenant can be adopted. */

@@ -109,6 +109,7 @@ public final class Simulation {
                 nodes,
                 new LabelUpdates(world, trace),
                 new Moves(new Administrator(world), platform, model, history.store()),
+                new Sleeps(new Administrator(world), platform, model),
                 managed,
                 model);
         if (history.store() == History.Store.ADOPTED) {
@@ -135,7 +136,20 @@ public final class Simulation {
         processes.forEach(SimulatedProcess::heal);
         world.pods().lackImages(image -> false);
         world.breakPods(pod -> false);
+        actions.sleeps().end();
         converge(model, actions);
+        if (history.has(History.Action.HIBERNATE) && actions.sleeps().requestLast()) {
+            for (long round = 0;
+                    round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES)
+                            && !actions.sleeps().isAsleep();
+                    round++) {
+                pass(BETWEEN_REMEDIES, model);
+            }
+            actions.sleeps().requireAsleep();
+            tell("fell asleep", "");
+            actions.sleeps().end();
+            converge(model, actions);
+        }
         model.checkAtTheEnd();
         actions.updates().requireNoneLost(history);
         if (history.has(History.Action.OLDER_OBJECT)) {
