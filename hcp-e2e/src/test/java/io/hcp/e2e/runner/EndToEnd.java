@@ -18,5 +18,8 @@ public @interface EndToEnd {
     /** Whether it runs in a network namespace with only loopback, because its tenants have made-up addresses. */
     boolean isolated() default false;
 
+    /** Whether it runs in a mount namespace with its own copy of {@code /etc/hosts}, to which it may add names. */
+    boolean ownHosts() default false;
+
     JitPriority jit() default JitPriority.LOWEST;
 }

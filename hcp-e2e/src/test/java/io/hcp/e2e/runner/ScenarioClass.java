@@ -31,6 +31,10 @@ record ScenarioClass(Class<?> type) {
         return type.getAnnotation(EndToEnd.class).isolated();
     }
 
+    boolean ownHosts() {
+        return type.getAnnotation(EndToEnd.class).ownHosts();
+    }
+
     JitPriority jit() {
         return type.getAnnotation(EndToEnd.class).jit();
     }

@@ -19,7 +19,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs scenarios one at a time, and records the result of each as soon as it ends. */
-final class ScenarioRunner {
+public final class ScenarioRunner {
     private static final String ISOLATED = "hcp.isolated";
 
     private final String commit = Checkout.commit();
@@ -29,9 +29,24 @@ final class ScenarioRunner {
      *
      * @param next the scenario that follows, which may need the shared under cluster
      */
+    /** Returns whether this JVM runs in namespaces of its own. */
+    public static boolean isUnshared() {
+        return Boolean.getBoolean(ISOLATED);
+    }
+
     boolean run(ScenarioClass scenario, String inputs, Optional<ScenarioClass> next) {
-        if (scenario.isolated() && !Boolean.getBoolean(ISOLATED)) {
-            return runIsolated(scenario);
+        if (scenario.isolated() && !isUnshared()) {
+            // The child process has no network to download these.
+            Stream.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
+                    .forEach(Programs::provide);
+            return runUnshared(scenario, List.of("--net", "--map-root-user"), "ip link set lo up");
+        }
+        if (scenario.ownHosts() && !isUnshared()) {
+            SharedCluster.stop();
+            return runUnshared(
+                    scenario,
+                    List.of("--mount"),
+                    "copy=$(mktemp) && cp /etc/hosts $copy && chmod 644 $copy && mount --bind $copy /etc/hosts && rm $copy");
         }
         System.out.println("== " + scenario.suite().id() + "/" + scenario.name() + ": " + scenario.method());
         scenario.jit().apply();
@@ -70,13 +85,12 @@ final class ScenarioRunner {
         return listener.hasPassed();
     }
 
-    private static boolean runIsolated(ScenarioClass scenario) {
-        // The child process has no network to download these.
-        Stream.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl")
-                .forEach(Programs::provide);
-        List<String> command = new ArrayList<>(List.of("unshare", "--net", "--map-root-user", "sh", "-c"));
+    /** Runs a scenario in another JVM, in new namespaces that a script has prepared. */
+    private static boolean runUnshared(ScenarioClass scenario, List<String> namespaces, String script) {
+        List<String> command = new ArrayList<>(List.of("unshare"));
+        command.addAll(namespaces);
         command.addAll(
-                List.of("ip link set lo up && exec \"$@\"", "sh", System.getProperty("java.home") + "/bin/java"));
+                List.of("sh", "-c", script + " && exec \"$@\"", "sh", System.getProperty("java.home") + "/bin/java"));
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(List.of("-D" + ISOLATED + "=true", "-Duser.home=" + System.getProperty("user.home")));
         command.addAll(List.of("-cp", Jvm.classPath(), Main.class.getName(), scenario.name()));

@@ -11,6 +11,7 @@ enum Suite {
     ROLLOUTS("Do rollouts and upgrades interrupt clients?"),
     KEYS("Are certificates and keys replaced safely?"),
     WORKERS("Do worker nodes join, and does Konnectivity recover?"),
+    ADDRESSES("Can many tenants share one address?"),
     SHARED_ETCD("How do tenants behave in a shared etcd?"),
     POSTGRESQL("How do tenants behave in PostgreSQL?"),
     MOVES("Can a tenant change its datastore?"),
