@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -130,7 +131,10 @@ class PodsSharedAddressTest extends MaintainedPods {
                         .objects(Optional.empty()))
                 .extracting(TenantObject::json)
                 .anyMatch(json -> json.contains("ssl verify none sni str(acme--pods.k8s.example)"))
-                .anyMatch(json -> json.contains("acme--tunnel.k8s.example"));
+                .filteredOn(json -> json.contains("acme--tunnel.k8s.example"))
+                .singleElement(InstanceOfAssertFactories.STRING)
+                .contains("\"acme.k8s.example\"")
+                .doesNotContain("acme--pods");
 
         hcp.delete("acme").await(LIMIT);
         assertThat(routes()).isEmpty();
