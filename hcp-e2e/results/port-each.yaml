@@ -1,0 +1,14 @@
+---
+outcome: "PASSED"
+commit: "9c04b676"
+inputs: "b73dbff77ead31b1"
+date: "2026-12-31"
+hardware: "2 cores, 24 GiB"
+seconds: 256
+figures:
+- "in two tenants a node joined, and DNS, `exec` and a client certificate through\
+  \ Service `kubernetes` worked"
+- "each of 5 tenants accepted only its own client"
+- "during a rollout, 0 of 640 requests failed"
+- "the plan refused a port of another namespace"
+problems: []
