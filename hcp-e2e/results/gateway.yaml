@@ -1,0 +1,14 @@
+---
+outcome: "PASSED"
+commit: "494debf6"
+inputs: "04ba009e007949fa"
+date: "2026-12-31"
+hardware: "2 cores, 24 GiB"
+seconds: 337
+figures:
+- "in two tenants a node joined, and DNS, `exec` and a client certificate through\
+  \ Service `kubernetes` worked"
+- "each of 5 tenants accepted only its own client"
+- "during a rollout, 0 of 752 requests failed"
+- "the plan refused a name of another namespace"
+problems: []
