@@ -114,7 +114,7 @@ public final class LifecycleRules {
             problems.add(
                     "DurationOutOfRange",
                     "spec.controlPlane.controllerManager.extraArgs",
-                    tenant.controlPlane().controllerManager().extraArgs().get(SleepTimes.SIGNING_DURATION),
+                    tenant.controlPlane().controllerManager().extraArgs().getOrDefault(SleepTimes.SIGNING_DURATION, ""),
                     "set " + SleepTimes.SIGNING_DURATION + " to at least 12h, or do not hibernate the tenant");
         }
     }
