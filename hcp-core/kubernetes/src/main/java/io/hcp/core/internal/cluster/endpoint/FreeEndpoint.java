@@ -36,12 +36,23 @@ public record FreeEndpoint(ClusterObjects objects, ObjectCache cache, RoutedName
         if (!keepsHostname(spec, stored)) {
             routed.requireFree(spec, routes);
         }
-        if (spec.networkProfile().exposure().equals(Optional.of(ExposureType.LOAD_BALANCER))) {
+        if (spec.networkProfile().exposure().equals(Optional.of(ExposureType.LOAD_BALANCER))
+                && !returnsToItsAddress(spec, stored)) {
             requireFree(PORT, spec.networkProfile(), PodTopology.PORTS.apiServer());
             if (spec.addons().konnectivity()) {
                 requireFree(TUNNEL_PORT, TunnelServer.network(spec), TunnelServer.AGENT_PORT);
             }
         }
+    }
+
+    /** A retained tenant asks for the address that it had. That is no change, so the load balancer decides. */
+    private static boolean returnsToItsAddress(TenantControlPlane spec, StoredTenant stored) {
+        return stored.retained()
+                .filter(kept -> kept.spec()
+                        .networkProfile()
+                        .address()
+                        .equals(spec.networkProfile().address()))
+                .isPresent();
     }
 
     /** A tenant can always keep its name, even if another server has started to answer for it. */
