@@ -19,7 +19,7 @@ class NamedMethodsTest {
 
     /** Other languages: SQL, the Common Expression Language, regular expressions. */
     private static final Pattern CODE = Pattern.compile(
-            "\\b(self|oldSelf|SELECT|UPDATE|GRANT|TRIGGER)\\b|\\\\|\\(\\?|\\|\\(|(quantity|duration|int|has|orValue)\\(|\\(\\[");
+            "\\b(self|oldSelf|SELECT|UPDATE|GRANT|TRIGGER|sni)\\b|\\\\|\\(\\?|\\|\\(|(quantity|duration|int|has|orValue)\\(|\\(\\[");
 
     private static boolean isPublic(String name) {
         boolean extendsOptionalLibrary = name.startsWith("io.hcp.jackson.") || name.startsWith("io.hcp.quarkus.");
