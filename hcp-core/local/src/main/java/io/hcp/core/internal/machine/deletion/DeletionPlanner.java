@@ -112,8 +112,9 @@ public final class DeletionPlanner {
                         ? new Obstacle(
                                 ErrorKind.BLOCKED,
                                 "the etcd of " + tenant() + " is not running, so the final snapshot cannot be taken",
-                                "call %s(\"%s\") first, which starts etcd"
-                                        .formatted(mayHibernate ? "wake" : "reconcile", spec.name()))
+                                mayHibernate
+                                        ? "call wake(\"%s\") first, which starts etcd".formatted(spec.name())
+                                        : "call reconcile(\"%s\") first, which starts etcd".formatted(spec.name()))
                         : new Obstacle(
                                 ErrorKind.BLOCKED,
                                 "the datastore of " + tenant() + " is missing, so the final snapshot cannot be taken",
