@@ -285,4 +285,12 @@ class FoundCombinationsTest {
                                 "43,ONE_MEMBER,SNAPSHOT,ENTER_MANAGED_ETCD:3386:48000,ENTER_MANAGED_ETCD:3247:20000,MANAGED_ETCD_FAULT:1948:300,MANAGED_ETCD_FAULT:1654:20000,DELETE:4123:20000,MANAGED_ETCD_FAULT:7221:1000"))
                 .contains("remedy: delete the new tenant");
     }
+
+    @Test
+    void retainedDuringARestore_withANewerVersionInGit_isRestoredAtTheVersionThatRan() {
+        assertThat(
+                        run(
+                                "50,ONE_MEMBER,DELETE,KUBECTL_SNAPSHOT:0:8000,UPGRADE:5964:3000,KUBECTL_RESTORE:71:0,KUBECTL_APPLY:435:300,CHANGE_FEATURE:5143:0,NODE_FAULT:4149:0,ROTATE:4109:180000,CANCEL:8162:60000,KUBECTL_DELETE_TENANT:112:300"))
+                .contains("remedy: restore a snapshot");
+    }
 }

@@ -227,14 +227,17 @@ public record RestorePlanner(
     }
     /**
      * Drops a version that the spec asks for but the tenant does not run yet, because a restore would start it without
-     * any check. It stays if the snapshot needs it, or if a requested upgrade has written it.
+     * any check. It stays if the snapshot needs it, or if a requested upgrade has written it. A custom
+     * resource that was created again after a deletion has no running version; the retained state has it.
      */
     private static TenantRecord withoutUpgrade(TenantRecord record, StoredTenant stored, SnapshotHead head) {
         int needed = head.tenant().servedSpec().kubernetesVersion().minor();
         return stored.resource()
                 .filter(tenant ->
                         UpgradeState.inProgress(tenant.object()).stream().allMatch(UpgradeState::inSpec))
-                .flatMap(RunningVersion::of)
+                .flatMap(tenant -> RunningVersion.of(tenant)
+                        .or(() ->
+                                stored.retained().map(kept -> kept.servedSpec().kubernetesVersion())))
                 .filter(running ->
                         running.compareTo(record.spec().kubernetesVersion()) < 0 && running.minor() >= needed)
                 .map(running -> record.withSpec(RunningVersion.specAt(record.spec(), running)))
