@@ -145,6 +145,24 @@ class KamajiTenantTest {
         assertThat(ingress.port()).contains(new Port(8443));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gateway: {hostname: a.example.com, parentRefs: [{name: edge}]}", "ingress: {hostname: a.example.com}"})
+    void fromKamaji_routeAndKonnectivity_agentsUseTheProxy(String route) {
+        TenantControlPlane converted = tenant(Manifests.fromKamaji("""
+                apiVersion: kamaji.clastix.io/v1alpha1
+                kind: TenantControlPlane
+                metadata: {name: blue}
+                spec:
+                  kubernetes: {version: v1.36.1}
+                  addons: {konnectivity: {server: {port: 8132}}}
+                  controlPlane: {service: {serviceType: ClusterIP}, %s}
+                """.formatted(route)));
+
+        assertThat(converted.addons().konnectivity()).isTrue();
+        assertThat(converted.addons().konnectivitySharesService()).isFalse();
+        assertThat(converted.addons().konnectivityPort()).isEmpty();
+    }
+
     @Test
     void fromKamaji_addressWithClusterIp_isNotTheAddressOfTheService() {
         Conversion conversion = Manifests.fromKamaji("""

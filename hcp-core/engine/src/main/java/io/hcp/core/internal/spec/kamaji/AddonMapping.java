@@ -26,10 +26,14 @@ final class AddonMapping {
             }
         }
         if (translation.source.has(TUNNEL)) {
+            boolean isRoutedByName = translation.target.has(NetworkMapping.NETWORK + "gateway")
+                    || translation.target.has(NetworkMapping.NETWORK + "ownRoutes");
             String port = TUNNEL + ".server.port";
-            translation.target.put(
-                    TUNNEL + ".port", translation.source.take(port).orElse(TUNNEL_PORT), port);
-            translation.target.put(TUNNEL + ".sharesService", true, TUNNEL);
+            Object number = translation.source.take(port).orElse(TUNNEL_PORT);
+            if (!isRoutedByName) { // Otherwise the agents connect to the proxy, at the port of the API.
+                translation.target.put(TUNNEL + ".port", number, port);
+                translation.target.put(TUNNEL + ".sharesService", true, TUNNEL);
+            }
             String tolerations = TUNNEL + ".agent.tolerations";
             Object written = SourceFields.withoutEmptyTexts(translation.source.list(tolerations));
             if (!written.equals(AGENT_TOLERATIONS)) {

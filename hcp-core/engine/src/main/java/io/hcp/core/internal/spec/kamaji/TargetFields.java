@@ -33,6 +33,11 @@ final class TargetFields {
         group.put(names[names.length - 1], value);
     }
 
+    /** Returns whether a field was set or traced. */
+    boolean has(String path) {
+        return origins.containsKey(path);
+    }
+
     /**
      * Records that the field {@code path} of the converted spec came from the field {@code origin} of the Kamaji
      * resource. Does not set a value.
