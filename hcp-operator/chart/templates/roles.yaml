@@ -364,6 +364,20 @@ rules:
   - services
   verbs:
   - update
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - ingresses
+  verbs:
+  - get
+  - update
+- apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - tlsroutes
+  verbs:
+  - get
+  - update
 {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -128,7 +128,8 @@ public final class KamajiWorld {
         create(Kind.SECRET, name, name, JsonText.write(Map.of("data", data)));
     }
 
-    private void create(Kind kind, String name, String component, String json) {
+    /** Creates an object that Kamaji's TenantControlPlane owns. */
+    public void create(Kind kind, String name, String component, String json) {
         Map<String, Object> owner = Map.of(
                 "apiVersion",
                 KamajiTenant.KIND.apiVersion(),

@@ -51,8 +51,8 @@ public record AdoptedSpec(KamajiTenant running) {
 
     /**
      * Fills unset network fields with the values of the running tenant. The Service's DNS names are added to the
-     * certificate SANs, because Kamaji's {@code admin.svc} kubeconfigs use these names. Egress defaults to
-     * unrestricted, as under Kamaji.
+     * certificate SANs, because Kamaji's {@code admin.svc} kubeconfigs use these names, and so are the
+     * names of Kamaji's routes. Egress defaults to unrestricted, as under Kamaji.
      */
     private NetworkProfile complete(NetworkProfile submitted) {
         String name = running.service().name();
@@ -60,6 +60,7 @@ public record AdoptedSpec(KamajiTenant running) {
         Set<String> names = new TreeSet<>(submitted.certSans());
         names.addAll(List.of(name, inCluster, inCluster + ".cluster.local"));
         names.addAll(running.resource().texts("spec", "networkProfile", "certSANs"));
+        KamajiRoute.of(running.resource()).forEach(route -> route.hostname(running.resource()).ifPresent(names::add));
         running.resource()
                 .text("spec", "networkProfile", "address")
                 .filter(other -> !other.equals(address().toString()))

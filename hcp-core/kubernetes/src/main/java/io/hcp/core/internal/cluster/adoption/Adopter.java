@@ -45,6 +45,7 @@ public record Adopter(
     ClusterPlan toStart(TenantControlPlane submitted, StoredTenant stored) {
         KamajiTenant running = kamaji.read();
         List<Obstacle> blockers = new ArrayList<>(KamajiBlockers.of(running));
+        blockers.addAll(kamaji.missingRoutes(running));
         if (stored.resource().isPresent() || !stored.secrets().secrets().isEmpty()) {
             blockers.add(new Obstacle(
                     ErrorKind.BLOCKED,

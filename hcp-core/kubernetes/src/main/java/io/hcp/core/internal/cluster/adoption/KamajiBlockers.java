@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.adoption;
 
+import java.util.Optional;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
@@ -79,12 +80,13 @@ public final class KamajiBlockers {
     }
 
     private void exposure() {
-        Stream.of("ingress", "gateway")
-                .filter(route -> !resource.object("spec", "controlPlane", route).isEmpty())
-                .forEach(route -> add(
-                        "is reached through a route that would be deleted with it",
-                        "create a copy of the route that points to the port of the tenant's Service, and remove spec.controlPlane."
-                                + route));
+        // Behind a cluster IP, nodes can reach only the route. With node ports, the Service port changes to 6443.
+        if (!new ServiceView(tenant.service()).type().equals(Optional.of(ExposureType.LOAD_BALANCER))) {
+            KamajiRoute.of(resource)
+                    .forEach(route -> add(
+                            "is reached through its " + route.kind() + ", and has no load balancer",
+                            "set serviceType LoadBalancer in Kamaji, with an address that the nodes reach, and wait until the tenant is Ready"));
+        }
         if (tenant.service().objects("spec", "ports").size()
                 > (tenant.tunnelPort().isPresent() ? 2 : 1)) {
             add(

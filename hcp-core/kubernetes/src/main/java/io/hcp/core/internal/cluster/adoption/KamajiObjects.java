@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.adoption;
 
+import io.hcp.api.plan.Obstacle;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -100,6 +101,17 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
                         ErrorKind.BLOCKED,
                         "Kamaji's tenant \"%s\" has no %s %s".formatted(name, kind, object),
                         "let Kamaji reconcile the tenant until it is Ready"));
+    }
+
+    /** Returns a blocker for each route that cannot be read, since the confirmation could not keep it. */
+    List<Obstacle> missingRoutes(KamajiTenant running) {
+        return KamajiRoute.of(running.resource()).stream()
+                .filter(route -> objects.get(route.kind(), name).isEmpty())
+                .map(route -> new Obstacle(
+                        ErrorKind.BLOCKED,
+                        "Kamaji's tenant \"%s\" has no %s of version %s".formatted(name, route.kind(), route.kind().apiVersion()),
+                        "let the under cluster serve that version, and let Kamaji reconcile the tenant"))
+                .toList();
     }
 
     /**

@@ -43,6 +43,10 @@ public record KamajiRemoval(TenantNames names, KamajiObjects kamaji, TenantResou
                         names.authority(Authority.CLUSTER),
                         secret -> withoutKamaji(secret).with(true, "immutable"))
                 .ifPresent(cache::put);
+        // Kubelets and kubeconfigs may use a route. It belongs to the user from now on.
+        for (KamajiRoute route : kamaji.resource().map(KamajiRoute::of).orElse(List.of())) {
+            kamaji.edit(lease, route.kind(), name, KamajiRemoval::withoutKamaji);
+        }
         for (ClusterObject secret : objects.listMetadata(Kind.SECRET, Map.of(KamajiTenant.NAME_LABEL, name))) {
             kamaji.edit(lease, Kind.SECRET, secret.name(), KamajiRemoval::withoutFinalizers);
         }

@@ -67,6 +67,9 @@ public record Kind(String apiVersion, String name, String plural, boolean namesp
     /** A route of the Gateway API, whose CRDs may be missing. Only tenants with a {@code gateway} have such objects. */
     public static final Kind TLS_ROUTE = of("gateway.networking.k8s.io/v1", "TLSRoute");
 
+    /** The library creates no Ingress, but keeps that of a tenant that it adopts. */
+    public static final Kind INGRESS = new Kind("networking.k8s.io/v1", "Ingress", "ingresses", true);
+
     public static final Kind LEASE = of("coordination.k8s.io/v1", "Lease");
 
     public static final Kind EVENT = of("v1", "Event");

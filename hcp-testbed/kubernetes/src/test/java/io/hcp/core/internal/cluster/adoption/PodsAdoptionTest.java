@@ -240,7 +240,7 @@ class PodsAdoptionTest {
             status.storage.driver                     | PostgreSQL | stores its data in PostgreSQL
             status.kubernetesResources.version.status | Migrating  | has status Migrating
             spec.kubernetes.version                   | v1.36.3    | is being upgraded
-            spec.controlPlane.ingress.hostname        | a.example  | through a route
+            spec.controlPlane.ingress.hostname        | a.example  | has no Ingress of version
             """)
     void start_tenantThatCannotBeAdopted_writesNothing(String path, String value, String problem) {
         kamaji.world.restore(List.of(kamaji.object(KamajiWorld.RESOURCE).with(value, path.split("\\.", -1))));

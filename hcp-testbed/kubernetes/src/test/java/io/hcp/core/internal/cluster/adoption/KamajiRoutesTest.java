@@ -1,0 +1,73 @@
+package io.hcp.core.internal.cluster.adoption;
+
+import static io.hcp.testbed.cluster.KamajiWorld.LIMIT;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.testbed.cluster.KamajiWorld;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class KamajiRoutesTest {
+    private final KamajiWorld kamaji = new KamajiWorld();
+
+    static Stream<KamajiRoute> routes() {
+        return Stream.of(new KamajiRoute("ingress", Kind.INGRESS), new KamajiRoute("gateway", Kind.TLS_ROUTE));
+    }
+
+    private ClusterObject add(KamajiRoute route) {
+        kamaji.world.restore(List.of(kamaji.object(KamajiWorld.RESOURCE)
+                .with("Acme.example.com:443", "spec", "controlPlane", route.field(), "hostname")));
+        kamaji.create(route.kind(), "acme", route.field(), "{\"spec\": {\"rules\": [{}]}}");
+        return kamaji.object(route.kind() + " acme");
+    }
+
+    @ParameterizedTest
+    @MethodSource("routes")
+    void confirm_routeToALoadBalancer_keepsTheRouteAndItsName(KamajiRoute route) {
+        ClusterObject before = add(route);
+
+        kamaji.adopt();
+        kamaji.on(hcp -> {
+            hcp.adoptions().confirm("acme").await(LIMIT);
+            hcp.reconcile("acme").await(LIMIT);
+            assertThat(hcp.get("acme").orElseThrow().spec().networkProfile().certSans())
+                    .contains("acme.example.com");
+        });
+
+        kamaji.assertIsConfirmed();
+        assertThat(kamaji.object(before.id()).uid()).isEqualTo(before.uid());
+        assertThat(kamaji.object(before.id()).object("spec")).isEqualTo(before.object("spec"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("routes")
+    void handBack_route_staysKamajis(KamajiRoute route) {
+        ClusterObject before = add(route);
+
+        kamaji.adopt();
+        kamaji.on(hcp -> hcp.adoptions().handBack("acme").await(LIMIT));
+
+        assertThat(kamaji.object(before.id())).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @MethodSource("routes")
+    @Tag("remedy")
+    void start_routeWithoutALoadBalancer_isRefusedUntilThereIsOne(KamajiRoute route) {
+        ClusterObject unused = add(route);
+        ClusterObject service = kamaji.object("Service acme");
+        kamaji.world.restore(List.of(service.with("NodePort", "spec", "type")));
+
+        assertThatThrownBy(kamaji::adopt).hasMessageContaining("set serviceType LoadBalancer");
+
+        kamaji.world.restore(List.of(service));
+        kamaji.adopt();
+        kamaji.assertIsAdopted();
+    }
+}
