@@ -179,8 +179,7 @@ final class Session implements AutoCloseable {
     void execute(HostedControlPlanes hcp, Plan plan) {
         review(plan);
         ControlPlane tenant = hcp.apply(plan);
-        LifecycleProfile lifecycle = plan.wanted().lifecycle();
-        if (lifecycle.hibernated().orElse(lifecycle.awakeHours().isPresent())) {
+        if (plan.wanted().lifecycle().mayHibernate()) {
             tenant.operation().ifPresent(operation -> operation.await(timeout()));
             if (tenant.status().hibernated()) {
                 return;

@@ -57,6 +57,11 @@ public abstract class LifecycleProfile implements WithLifecycleProfile {
     /** The hours in which the tenant runs. It needs the operator or {@code maintain()} to follow them. Default: none. */
     public abstract Optional<AwakeHours> awakeHours();
 
+    /** Returns whether the tenant hibernates at any time: always, or outside of its {@link #awakeHours()}. */
+    public boolean mayHibernate() {
+        return hibernated().orElse(awakeHours().isPresent());
+    }
+
     /** Returns a copy with which the tenant runs, even outside of its {@link #awakeHours()}. */
     public LifecycleProfile awake() {
         return withHibernated(awakeHours().map(any -> false));

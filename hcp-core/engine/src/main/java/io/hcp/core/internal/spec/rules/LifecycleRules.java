@@ -107,10 +107,7 @@ public final class LifecycleRules {
 
     /** With short-lived kubelet certificates, the tenant would wake again as soon as it has stopped. */
     private static void signingDuration(TenantControlPlane tenant, Problems problems) {
-        boolean hibernates = tenant.lifecycle()
-                .hibernated()
-                .orElse(tenant.lifecycle().awakeHours().isPresent());
-        if (hibernates && new SleepTimes(tenant).longestSleep().toHours() < 1) {
+        if (tenant.lifecycle().mayHibernate() && new SleepTimes(tenant).longestSleep().toHours() < 1) {
             problems.add(
                     "DurationOutOfRange",
                     "spec.controlPlane.controllerManager.extraArgs",

@@ -104,15 +104,12 @@ public final class DeletionPlanner {
         if (!observed.leavesSnapshot() || !silent) {
             return Optional.empty();
         }
-        boolean mayHibernate = spec.lifecycle()
-                .hibernated()
-                .orElse(spec.lifecycle().awakeHours().isPresent());
         return Optional.of(
                 observed.datastorePresent()
                         ? new Obstacle(
                                 ErrorKind.BLOCKED,
                                 "the etcd of " + tenant() + " is not running, so the final snapshot cannot be taken",
-                                mayHibernate
+                                spec.lifecycle().mayHibernate()
                                         ? "call wake(\"%s\") first, which starts etcd".formatted(spec.name())
                                         : "call reconcile(\"%s\") first, which starts etcd".formatted(spec.name()))
                         : new Obstacle(
