@@ -62,7 +62,7 @@ final class MoveCommand implements Callable<Integer> {
         if (plan.irreversible().isEmpty() && !plan.apiGap().isZero()) {
             session.confirm("The API of tenant \"" + name + "\" will be unavailable during the move.");
         }
-        hcp.apply(plan).awaitReady(session.timeout());
+        session.applyAndWait(hcp, plan);
         String outcome = after.moveFrom().isPresent() ? "moved" : stage.confirm ? "move confirmed" : "move cancelled";
         session.report(name, plan.isEmpty() ? "unchanged" : outcome);
         return 0;

@@ -60,7 +60,7 @@ final class RotateCommand implements Callable<Integer> {
             session.confirm(
                     "After the overlap, credentials from the old keys of tenant \"" + name + "\" stop working.");
         }
-        hcp.apply(plan).awaitReady(session.timeout());
+        session.applyAndWait(hcp, plan);
         session.report(
                 name, "rotation: " + hcp.rotations().status(name).orElseThrow().stage());
         return 0;

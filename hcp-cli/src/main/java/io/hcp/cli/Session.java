@@ -8,7 +8,6 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
-import io.hcp.api.model.LifecycleProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.ConsoleProgress;
@@ -178,6 +177,11 @@ final class Session implements AutoCloseable {
     /** Reviews a plan, executes it, and waits until the tenant is ready or hibernates. */
     void execute(HostedControlPlanes hcp, Plan plan) {
         review(plan);
+        applyAndWait(hcp, plan);
+    }
+
+    /** Like {@link #execute}, for a plan that was reviewed. */
+    void applyAndWait(HostedControlPlanes hcp, Plan plan) {
         ControlPlane tenant = hcp.apply(plan);
         if (plan.wanted().lifecycle().mayHibernate()) {
             tenant.operation().ifPresent(operation -> operation.await(timeout()));

@@ -116,10 +116,11 @@ public final class SharedDataStores {
                     .flatMap(found -> found.status().condition(Condition.DATA_MOVED).stream())
                     .anyMatch(condition -> condition.status() == Condition.Status.FALSE);
             update(
-                    tenant,
-                    store -> isUnfinished
-                            ? store.redirectedTo(target)
-                            : isLeaving(store, name) ? store : store.movedTo(target));
+                            tenant,
+                            store -> isUnfinished
+                                    ? store.redirectedTo(target)
+                                    : isLeaving(store, name) ? store : store.movedTo(target))
+                    .awaitReady(LONGEST_MOVE);
         }
         return tenants;
     }
@@ -134,7 +135,12 @@ public final class SharedDataStores {
     @CanIgnoreReturnValue
     public List<String> confirmDrain(String name) {
         List<String> tenants = tenants(name, store -> isLeaving(store, name));
-        tenants.forEach(tenant -> update(tenant, store -> isLeaving(store, name) ? store.confirmed() : store));
+        for (String tenant : tenants) {
+            // The operation waits for the API before it deletes the copy. The tenant may hibernate right after it.
+            update(tenant, store -> isLeaving(store, name) ? store.confirmed() : store)
+                    .operation()
+                    .ifPresent(operation -> operation.await(LONGEST_MOVE));
+        }
         return tenants;
     }
 
@@ -158,10 +164,8 @@ public final class SharedDataStores {
                 .toList();
     }
 
-    private void update(String tenant, UnaryOperator<DataStoreProfile> change) {
-        new Updates(engine)
-                .update(tenant, spec -> spec.withDataStore(change.apply(spec.dataStore())))
-                .awaitReady(LONGEST_MOVE);
+    private ControlPlane update(String tenant, UnaryOperator<DataStoreProfile> change) {
+        return new Updates(engine).update(tenant, spec -> spec.withDataStore(change.apply(spec.dataStore())));
     }
 
     /**
