@@ -146,7 +146,11 @@ class KamajiTenantTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"gateway: {hostname: a.example.com, parentRefs: [{name: edge}]}", "ingress: {hostname: a.example.com}"})
+    @ValueSource(
+            strings = {
+                "gateway: {hostname: a.example.com, parentRefs: [{name: edge}]}",
+                "ingress: {hostname: a.example.com}"
+            })
     void fromKamaji_routeAndKonnectivity_agentsUseTheProxy(String route) {
         TenantControlPlane converted = tenant(Manifests.fromKamaji("""
                 apiVersion: kamaji.clastix.io/v1alpha1

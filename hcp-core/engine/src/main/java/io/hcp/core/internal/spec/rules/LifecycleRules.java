@@ -107,7 +107,8 @@ public final class LifecycleRules {
 
     /** With short-lived kubelet certificates, the tenant would wake again as soon as it has stopped. */
     private static void signingDuration(TenantControlPlane tenant, Problems problems) {
-        if (tenant.lifecycle().mayHibernate() && new SleepTimes(tenant).longestSleep().toHours() < 1) {
+        if (tenant.lifecycle().mayHibernate()
+                && new SleepTimes(tenant).longestSleep().toHours() < 1) {
             problems.add(
                     "DurationOutOfRange",
                     "spec.controlPlane.controllerManager.extraArgs",

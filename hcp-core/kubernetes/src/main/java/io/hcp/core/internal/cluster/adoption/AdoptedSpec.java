@@ -60,7 +60,8 @@ public record AdoptedSpec(KamajiTenant running) {
         Set<String> names = new TreeSet<>(submitted.certSans());
         names.addAll(List.of(name, inCluster, inCluster + ".cluster.local"));
         names.addAll(running.resource().texts("spec", "networkProfile", "certSANs"));
-        KamajiRoute.of(running.resource()).forEach(route -> route.hostname(running.resource()).ifPresent(names::add));
+        KamajiRoute.of(running.resource())
+                .forEach(route -> route.hostname(running.resource()).ifPresent(names::add));
         running.resource()
                 .text("spec", "networkProfile", "address")
                 .filter(other -> !other.equals(address().toString()))

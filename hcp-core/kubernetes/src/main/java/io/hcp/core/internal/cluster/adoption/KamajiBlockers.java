@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.adoption;
 
-import java.util.Optional;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
@@ -10,7 +9,7 @@ import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.spec.rules.TenantRules;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Finds the blockers that prevent adopting a Kamaji tenant, regardless of its new spec. No I/O. */
 public final class KamajiBlockers {
@@ -83,9 +82,10 @@ public final class KamajiBlockers {
         // Behind a cluster IP, nodes can reach only the route. With node ports, the Service port changes to 6443.
         if (!new ServiceView(tenant.service()).type().equals(Optional.of(ExposureType.LOAD_BALANCER))) {
             KamajiRoute.of(resource)
-                    .forEach(route -> add(
-                            "is reached through its " + route.kind() + ", and has no load balancer",
-                            "set serviceType LoadBalancer in Kamaji, with an address that the nodes reach, and wait until the tenant is Ready"));
+                    .forEach(
+                            route -> add(
+                                    "is reached through its " + route.kind() + ", and has no load balancer",
+                                    "set serviceType LoadBalancer in Kamaji, with an address that the nodes reach, and wait until the tenant is Ready"));
         }
         if (tenant.service().objects("spec", "ports").size()
                 > (tenant.tunnelPort().isPresent() ? 2 : 1)) {

@@ -1,10 +1,10 @@
 package io.hcp.core.internal.cluster.adoption;
 
-import io.hcp.api.plan.Obstacle;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.Octets;
+import io.hcp.api.plan.Obstacle;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
@@ -109,7 +109,8 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
                 .filter(route -> objects.get(route.kind(), name).isEmpty())
                 .map(route -> new Obstacle(
                         ErrorKind.BLOCKED,
-                        "Kamaji's tenant \"%s\" has no %s of version %s".formatted(name, route.kind(), route.kind().apiVersion()),
+                        "Kamaji's tenant \"%s\" has no %s of version %s"
+                                .formatted(name, route.kind(), route.kind().apiVersion()),
                         "let the under cluster serve that version, and let Kamaji reconcile the tenant"))
                 .toList();
     }

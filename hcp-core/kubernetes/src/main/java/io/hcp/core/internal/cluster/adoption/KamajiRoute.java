@@ -18,7 +18,8 @@ record KamajiRoute(String field, Kind kind) {
     /** Returns the routes that Kamaji's TenantControlPlane asks for. */
     static List<KamajiRoute> of(ClusterObject resource) {
         return Stream.of(new KamajiRoute("ingress", Kind.INGRESS), new KamajiRoute("gateway", Kind.TLS_ROUTE))
-                .filter(route -> !resource.object("spec", "controlPlane", route.field).isEmpty())
+                .filter(route ->
+                        !resource.object("spec", "controlPlane", route.field).isEmpty())
                 .toList();
     }
 
