@@ -21,8 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /**
  * A simulated under cluster (management cluster) with a running operator, for tests of applications that use the
@@ -50,6 +53,7 @@ public final class FakeCluster implements AutoCloseable {
     private final Map<String, FakeNamespace> namespaces = new LinkedHashMap<>();
     private final List<FakeUnderCluster> processes = new CopyOnWriteArrayList<>();
     private final List<HostedControlPlanes> operators = new ArrayList<>();
+    private final List<FakeUnderCluster> operatorProcesses = new CopyOnWriteArrayList<>();
     private final FakeInstallation installation = new FakeInstallation();
     private final FakeBucket bucket = new FakeBucket();
     private final AtomicInteger opened = new AtomicInteger();
@@ -78,7 +82,10 @@ public final class FakeCluster implements AutoCloseable {
     }
 
     private Backend open(UnderWorld world) {
-        FakeUnderCluster process = world.open();
+        return open(world.open());
+    }
+
+    private Backend open(FakeUnderCluster process) {
         process.lost().setDisconnected(!available);
         processes.add(process);
         return new ClusterBackend(
@@ -118,6 +125,16 @@ public final class FakeCluster implements AutoCloseable {
         return bucket;
     }
 
+    /**
+     * Counts the operator's requests to the under cluster so far, by verb and kind, such as {@code list Secret}. Watches
+     * and the requests for Leases are not counted.
+     */
+    public SortedMap<String, Long> operatorRequests() {
+        return operatorProcesses.stream()
+                .flatMap(process -> process.requests().stream())
+                .collect(Collectors.groupingBy(request -> request, TreeMap::new, Collectors.counting()));
+    }
+
     /** Returns the simulated time. */
     public Instant now() {
         return time.instant();
@@ -153,7 +170,9 @@ public final class FakeCluster implements AutoCloseable {
     public synchronized void startOperator() {
         if (operators.isEmpty()) {
             for (FakeNamespace namespace : namespaces.values()) {
-                HostedControlPlanes operator = HostedControlPlanes.on(namespace.backend());
+                FakeUnderCluster process = namespace.world().open();
+                operatorProcesses.add(process);
+                HostedControlPlanes operator = HostedControlPlanes.on(open(process));
                 operators.add(operator);
                 operator.maintain(SnapshotBucket.in(bucket, spool.resolve(namespace.name())));
             }
