@@ -94,6 +94,11 @@ final class BarePrograms {
         programs.values()
                 .forEach(program -> program.command()
                         .replaceAll(word -> word.startsWith("--etcd-prefix=") ? word + "/next" : word));
+        return secondsToRestart(client, etcdFirst);
+    }
+
+    /** Like {@link #secondsToReady}, but with the data of the last start. */
+    double secondsToRestart(ReadyzClient client, boolean etcdFirst) throws IOException {
         List<Process> started = new ArrayList<>();
         try {
             long begun = System.nanoTime();

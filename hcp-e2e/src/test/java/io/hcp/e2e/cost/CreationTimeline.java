@@ -22,9 +22,11 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Records when each phase of a tenant's creation ends, in seconds since {@code apply}. */
+/** Records when each phase of a tenant's creation or wake ends, in seconds since the call. */
 final class CreationTimeline implements AutoCloseable {
     static final String WRITTEN = "library: wrote the StatefulSet";
+    static final String DEPLOYMENT_WRITTEN = "library: wrote the Deployment";
+    static final String API_SERVER_STARTED = "kubelet: API server started";
     static final String ETCD_STARTED = "kubelet: etcd started";
 
     /** The API server creates Service {@code kubernetes} within 0.1 s of being ready. */
@@ -36,10 +38,14 @@ final class CreationTimeline implements AutoCloseable {
             Map.of("", ETCD_STARTED, "ready to serve client requests", "etcd: serves"),
             "kube-apiserver",
             Map.of(
-                    "", "kubelet: API server started",
-                    "Adding GroupVersion apiextensions", "API server: reached etcd",
-                    "Serving securely", "API server: installed its APIs, listens",
-                    "allocated clusterIPs", READY));
+                    "",
+                    API_SERVER_STARTED,
+                    "Adding GroupVersion apiextensions",
+                    "API server: reached etcd",
+                    "Serving securely",
+                    "API server: installed its APIs, listens",
+                    "allocated clusterIPs",
+                    READY));
 
     private final KubernetesClient client;
     private final String namespace;
@@ -54,7 +60,7 @@ final class CreationTimeline implements AutoCloseable {
         informers = List.of(
                 watch(client.services(), this::saw),
                 watch(client.apps().statefulSets(), any -> mark(WRITTEN)),
-                watch(client.apps().deployments(), any -> mark("library: wrote the Deployment")),
+                watch(client.apps().deployments(), any -> mark(DEPLOYMENT_WRITTEN)),
                 watch(client.persistentVolumeClaims(), this::saw),
                 watch(client.pods(), this::saw),
                 watch(client.discovery().v1().endpointSlices(), this::saw));
