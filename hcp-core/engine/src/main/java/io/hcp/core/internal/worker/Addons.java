@@ -170,9 +170,8 @@ public record Addons(TenantControlPlane tenant, Release release, URI server, int
         values.put("node-address", nodeAddress());
         values.put("node-port", String.valueOf(NodeProxy.PORT));
         values.put("node-family", nodeAddress().contains(":") ? "ipv6" : "ipv4");
-        // Pods send no server name, so the node proxy wraps their TLS session in a second one that has a name. The
-        // inner
-        // session authenticates. Other add-ons connect directly, and use the name of the API.
+        // Pods send no server name, so the node proxy wraps their TLS session in a second one that has a name.
+        // The inner session authenticates. Other add-ons connect directly, and use the name of the API.
         Optional<String> routed = tenant.networkProfile().podsHostname().filter(name -> addon == Addon.NODE_PROXY);
         values.put(
                 "server-options",

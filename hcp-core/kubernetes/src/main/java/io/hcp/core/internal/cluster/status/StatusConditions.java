@@ -45,13 +45,15 @@ public record StatusConditions(ClusterObject object, long generation, Instant no
         return new StatusConditions(object, object.observedGeneration(), now);
     }
 
-    List<Object> of(OperationReport operation, StatusFacts facts, OperationBaseline baseline) {
+    List<Map<String, Object>> of(OperationReport operation, StatusFacts facts, OperationBaseline baseline) {
         List<Map<String, Object>> work = ofWork(operation, facts, baseline);
-        List<Object> all = new ArrayList<>(work);
+        List<Map<String, Object>> all = new ArrayList<>(work);
         HibernationCondition.of(object, now).ifPresent(hibernation -> {
             all.add(condition(hibernation));
             if (hibernation.status() == Condition.Status.TRUE) {
-                all.set(0, condition(Condition.READY, "False", hibernation.reason(), hibernation.message()));
+                all.replaceAll(known -> Condition.READY.equals(known.get("type"))
+                        ? condition(Condition.READY, "False", hibernation.reason(), hibernation.message())
+                        : known);
             }
         });
         boolean stalled = Refusal.is(operation) || baseline.refusalOf(object).isPresent();
