@@ -165,8 +165,8 @@ class HibernationWeekE2E {
                         ofNamespaces,
                         (double) (all - ofNamespaces) / TENANTS));
         assertThat(requests.keySet()).allMatch(request -> request.startsWith("get ") || request.startsWith("list "));
-        assertThat((double) all / QUIET.toSeconds())
-                .isLessThanOrEqualTo(Bounds.of("fleet-rest.max-requests-per-second"));
+        assertThat((double) (all - ofNamespaces) / TENANTS)
+                .isLessThanOrEqualTo(Bounds.of("hibernation-week.max-requests-per-tenant"));
     }
 
     private void judgeChanges(TestReporter reporter) {
