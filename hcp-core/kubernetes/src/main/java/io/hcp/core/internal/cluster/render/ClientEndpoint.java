@@ -94,12 +94,14 @@ public record ClientEndpoint(TenantControlPlane tenant) {
      */
     public Optional<String> locksOut(URI known) {
         UrlAuthority server = UrlAuthority.of(known);
-        if (isKnown() && server.port() == port() && isServed(server.host())) {
+        NetworkProfile network = tenant.networkProfile();
+        boolean awaitsPort = network.sharesAddress() && network.port().isEmpty();
+        if (isKnown() && !awaitsPort && server.port() == port() && isServed(server.host())) {
             return Optional.empty();
         }
         return Optional.of(
                 "nodes and kubeconfigs that use %s lose access to the API server: set server to %s in /etc/kubernetes/kubelet.conf of each node and restart its kubelet, and issue new kubeconfigs"
-                        .formatted(known, NodeProxy.isReachable(tenant.networkProfile()) ? url() : "the new address"));
+                        .formatted(known, NodeProxy.isReachable(network) && !awaitsPort ? url() : "the new address"));
     }
 
     /** Returns whether the API servers' serving certificate is valid for this hostname or IP address. */

@@ -235,4 +235,16 @@ class PodsSharedAddressTest extends MaintainedPods {
         });
         assertThat(routes()).hasSize(3);
     }
+
+    @Test
+    void sharesAddress_addedAtTheSameAddress_warnsThatThePortChanges() {
+        URI before =
+                apply(ACME.withNetworkProfile(n -> n.address("192.0.2.50"))).endpoint();
+
+        assertThat(hcp.plan(sharing("acme")).steps())
+                .extracting(PlanStep::reason)
+                .anyMatch(reason -> reason.contains("lose access to the API server: set server to the new address"));
+
+        assertThat(apply(sharing("acme")).endpoint().getPort()).isNotEqualTo(before.getPort());
+    }
 }
