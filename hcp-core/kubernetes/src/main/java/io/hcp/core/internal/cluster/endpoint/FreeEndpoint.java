@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.endpoint;
 
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
@@ -42,6 +43,23 @@ public record FreeEndpoint(ClusterObjects objects, ObjectCache cache, RoutedName
             if (spec.addons().konnectivity()) {
                 requireFree(TUNNEL_PORT, TunnelServer.network(spec), TunnelServer.AGENT_PORT);
             }
+        }
+    }
+
+    /** Like {@link #require}, for a spec from a snapshot, whose fields the user cannot change. */
+    public void requireToRestore(TenantControlPlane spec, StoredTenant stored) {
+        try {
+            require(spec, stored);
+        } catch (InvalidSpecException e) {
+            Problem taken = e.problems().stream()
+                    .filter(problem -> List.of("PortTaken", "HostnameTaken").contains(problem.code()))
+                    .findFirst()
+                    .orElseThrow(() -> e);
+            throw new HcpException(
+                    ErrorKind.BLOCKED,
+                    "%s: tenant \"%s\" has %s %s in the snapshot, but another tenant or server uses it"
+                            .formatted(taken.code(), spec.name(), taken.path(), taken.value()),
+                    "change or delete the tenant, Service or TLSRoute that uses it, or restore the snapshot under another name, which gives the tenant a new endpoint");
         }
     }
 

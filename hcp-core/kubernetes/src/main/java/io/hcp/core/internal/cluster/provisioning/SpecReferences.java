@@ -42,7 +42,7 @@ public record SpecReferences(
         if (stored.resource().isEmpty()
                 && (spec.networkProfile().isRoutedByName()
                         || spec.networkProfile().sharesAddress())) {
-            endpoint.require(spec, stored);
+            endpoint.requireToRestore(spec, stored);
         }
     }
 
