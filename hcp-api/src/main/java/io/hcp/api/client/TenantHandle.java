@@ -54,8 +54,8 @@ public interface TenantHandle {
     /**
      * Waits until the tenant is ready and runs its latest spec.
      *
-     * @throws HcpException with kind {@code BLOCKED} if the operator refuses the spec, {@code DELETING} or
-     *     {@code TIMEOUT}
+     * @throws HcpException with kind {@code BLOCKED} if the operator refuses the spec or the tenant hibernates,
+     *     {@code DELETING} or {@code TIMEOUT}
      */
     @CanIgnoreReturnValue
     TenantSummary awaitReady(Duration limit);
@@ -78,7 +78,8 @@ public interface TenantHandle {
      * @param clusterRole the ClusterRole to grant in the tenant cluster, such as {@code view} or {@code cluster-admin}
      * @param validFor from 10 minutes to 30 days
      * @throws InvalidSpecException if an argument is invalid, or the tenant has no such ClusterRole
-     * @throws HcpException with kind {@code TIMEOUT} if no operator has issued it within a minute
+     * @throws HcpException with kind {@code BLOCKED} if the tenant hibernates, or {@code TIMEOUT} if no operator has
+     *     issued it within a minute
      */
     TenantCredential<String> kubeconfig(String clusterRole, Duration validFor);
 

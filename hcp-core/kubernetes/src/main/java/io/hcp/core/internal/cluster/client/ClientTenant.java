@@ -97,9 +97,7 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
         if (isReady(object)) {
             return ClusterDirectory.summary(object);
         }
-        if (hibernates(object)) {
-            throw HibernationTexts.needsWaking(name);
-        }
+        requireAwake(object);
         if (isRefused(object)) {
             throw new HcpException(
                     ErrorKind.BLOCKED,
@@ -124,6 +122,12 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
         return summary.hibernated()
                 && summary.upToDate()
                 && HibernationState.of(object).awakeUntil().isEmpty();
+    }
+
+    private void requireAwake(ClusterObject object) {
+        if (hibernates(object)) {
+            throw HibernationTexts.needsWaking(name);
+        }
     }
 
     private static boolean isRefused(ClusterObject object) {
@@ -154,12 +158,15 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
 
     @Override
     public TenantCredential<String> kubeconfig(String clusterRole, Duration validFor) {
-        return credentialClient().kubeconfig(clusterRole, validFor);
+        requireAwake(require());
+        return new CredentialClient(client, name, uid).kubeconfig(clusterRole, validFor);
     }
 
     @Override
     public TenantCredential<JoinToken> joinToken(Duration validFor) {
-        TenantRecord tenant = new TenantResource(require()).record();
+        ClusterObject object = require();
+        requireAwake(object);
+        TenantRecord tenant = new TenantResource(object).record();
         JoinCheck.require(tenant.spec(), tenant.renderRevision());
         return new CredentialClient(client, name, uid).joinToken(validFor);
     }
