@@ -24,6 +24,7 @@ import io.hcp.api.model.WebhookPosition;
 import io.hcp.core.fixture.Goldens;
 import io.hcp.core.fixture.SpecGenerator;
 import io.hcp.core.fixture.Tenants;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -373,5 +374,25 @@ class ManifestsTest {
         assertThatThrownBy(() -> Manifests.read("""
                         {"apiVersion": "hcp.io/v1alpha1", "kind": "TenantControlPlane",
                          "metadata": {"name": "acme", "lables": {}}, "spec": {"kubernetes": {"version": "1.36.3"}}}""")).hasMessageContaining("metadata.lables");
+    }
+
+    @Test
+    void toYaml_hibernationAndSharedAddresses_areReadBack() {
+        List<TenantControlPlane> specs = List.of(
+                PLAIN.withLifecycle(l -> l.hibernated(true)),
+                PLAIN.withLifecycle(l -> l.hibernated(false)
+                        .awakeHours(h -> h.days(List.of(DayOfWeek.FRIDAY, DayOfWeek.MONDAY))
+                                .start("07:00")
+                                .end("20:00")
+                                .timeZone("Europe/Berlin"))),
+                PLAIN.withNetworkProfile(n -> n.address("192.0.2.50").sharesAddress(true)),
+                PLAIN.withNetworkProfile(n -> n.hostname("acme.k8s.example").ownRoutes(true)),
+                PLAIN.withNetworkProfile(n -> n.hostname("acme.k8s.example")
+                        .gateway(g -> g.name("shared").namespace("gateways").sectionName("tenants"))));
+
+        assertThat(specs).allSatisfy(spec -> {
+            assertThat(Manifests.read(Manifests.toYaml(spec))).isEqualTo(spec);
+            assertThat(Manifests.read(Manifests.toJson(spec))).isEqualTo(spec);
+        });
     }
 }

@@ -49,4 +49,38 @@ class PodsAdoptionMaintainedTest extends MaintainedPods {
                 .isNotEmpty()
                 .noneMatch(request -> request.contains(KamajiTenant.KIND.name()));
     }
+
+    @Test
+    void hibernated_whileTheAdoptionIsUnconfirmed_takesEffectAfterTheConfirmation() {
+        kamaji.adopt();
+        Instance operator = maintained();
+
+        operator.hcp.hibernate("acme").operation().orElseThrow().await(LIMIT);
+        rest(Duration.ofMinutes(15));
+        assertThat(phase("acme")).isEqualTo("Ready");
+        kamaji.assertIsAdopted();
+
+        operator.hcp.adoptions().confirm("acme").await(LIMIT);
+        rest(Duration.ofMinutes(2));
+        assertThat(phase("acme")).isEqualTo("Hibernated");
+
+        operator.hcp.wake("acme").awaitReady(LIMIT);
+        kamaji.assertIsConfirmed();
+    }
+
+    @Test
+    void hibernated_inTheSpecOfAnAdoption_takesEffectAfterTheConfirmation() {
+        Instance operator = maintained();
+
+        operator.hcp
+                .adoptions()
+                .start(KamajiWorld.ACME.withLifecycle(l -> l.hibernated(true)))
+                .await(LIMIT);
+        rest(Duration.ofMinutes(15));
+        assertThat(phase("acme")).isEqualTo("Ready");
+
+        operator.hcp.adoptions().confirm("acme").await(LIMIT);
+        rest(Duration.ofMinutes(2));
+        assertThat(phase("acme")).isEqualTo("Hibernated");
+    }
 }
