@@ -16,6 +16,7 @@ import io.hcp.api.model.ResourceProfile;
 import io.hcp.api.model.StorageProfile;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.value.EtcdQuota;
+import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
@@ -124,7 +125,10 @@ public final class ClusterDefaults {
                         .or(() -> stored.flatMap(NetworkProfile::exposure))
                         .orElse(ExposureType.LOAD_BALANCER))
                 .withPort(desired.port()
-                        .or(() -> stored.filter(before -> before.sharesAddress() && desired.sharesAddress())
+                        .or(() -> stored.filter(before -> desired.sharesAddress()
+                                        && before.port()
+                                                .filter(port -> NodePorts.isKeptAtSharedAddress(port, before))
+                                                .isPresent())
                                 .flatMap(NetworkProfile::port)));
         NetworkProfile restricted = exposed.withEgressPolicy(
                         exposed.egressPolicy().or(() -> stored.flatMap(NetworkProfile::egressPolicy)))

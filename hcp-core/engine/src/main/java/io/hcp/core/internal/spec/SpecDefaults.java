@@ -10,6 +10,7 @@ import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.PkiProfile;
 import io.hcp.api.model.StorageProfile;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.core.internal.spec.value.Stores;
 import java.time.Duration;
@@ -187,7 +188,10 @@ public final class SpecDefaults {
         if (desired.konnectivity() && network.sharesAddress()) {
             return located(
                             desired,
-                            stored.filter(before -> before.networkProfile().sharesAddress()))
+                            stored.filter(before -> before.addons()
+                                    .konnectivityPort()
+                                    .filter(port -> NodePorts.isKeptAtSharedAddress(port, before.networkProfile()))
+                                    .isPresent()))
                     .withKonnectivityAddress(Optional.empty())
                     .withKonnectivityHostname(Optional.empty());
         }

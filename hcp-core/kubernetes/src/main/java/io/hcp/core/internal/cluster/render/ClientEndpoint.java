@@ -9,6 +9,7 @@ import io.hcp.api.model.Port;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
+import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.core.internal.spec.value.UrlAuthority;
 import java.net.URI;
@@ -21,11 +22,6 @@ import java.util.Optional;
  * @param tenant the spec, with its defaults resolved
  */
 public record ClientEndpoint(TenantControlPlane tenant) {
-    /** The default of kube-apiserver's {@code --service-node-port-range}. */
-    private static final int FIRST_NODE_PORT = 30_000;
-
-    private static final int LAST_NODE_PORT = 32_767;
-
     /** Whether an address has been assigned to the tenant. */
     public boolean isKnown() {
         return tenant.networkProfile().address().isPresent();
@@ -81,7 +77,7 @@ public record ClientEndpoint(TenantControlPlane tenant) {
                                 .filter(ExposureType.NODE_PORT::equals)
                                 .isPresent()
                         && network.nodePort().isEmpty())
-                .filter(port -> port.number() < FIRST_NODE_PORT || port.number() > LAST_NODE_PORT)
+                .filter(port -> !NodePorts.isInDefaultRange(port))
                 .map(port -> "port %s is also used as the node port, because networkProfile.nodePort is unset"
                         .formatted(port));
     }

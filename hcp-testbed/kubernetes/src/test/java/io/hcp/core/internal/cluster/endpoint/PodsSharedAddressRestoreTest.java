@@ -106,11 +106,13 @@ class PodsSharedAddressRestoreTest {
         assertThat(recover()).extracting(RecoveredTenant::outcome).containsExactly(RecoveredTenant.Outcome.RESTORED);
 
         assertThat(endpoint(after)).isEqualTo(endpoint(before));
-        assertThat(after.plan(spec).steps()).anyMatch(step -> step.reason().contains("lose access"));
-        assertThat(after.plan(spec.withNetworkProfile(
-                                n -> n.port(endpoint(after).getPort())))
-                        .steps())
-                .noneMatch(step -> step.reason().contains("lose access"));
+        assertThat(after.plan(spec).steps()).noneMatch(step -> step.reason().contains("lose access"));
+        assertThat(after.plan(spec).wanted().addons().konnectivityPort())
+                .isPresent()
+                .isEqualTo(before.get("acme").orElseThrow().spec().addons().konnectivityPort());
+        assertThat(after.plan(spec).wanted().networkProfile().port())
+                .isEqualTo(
+                        before.get("acme").orElseThrow().spec().networkProfile().port());
     }
 
     @Test
