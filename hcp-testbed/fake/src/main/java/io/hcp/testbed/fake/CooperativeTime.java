@@ -4,10 +4,11 @@ import io.hcp.core.internal.threads.DaemonThreads;
 import io.hcp.core.internal.time.Time;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.NavigableSet;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -18,6 +19,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Virtual time for several threads. The clock moves only while every background task waits, so no timeout expires
@@ -27,7 +29,7 @@ final class CooperativeTime implements Time {
     private static final Duration STEP = Duration.ofMillis(500);
 
     /** How often a waiting thread checks whether the running tasks are blocked by a lock that a waiting thread holds. */
-    private static final long RECHECK_MILLIS = 200;
+    private static final Duration RECHECK = Duration.ofMillis(200);
 
     private final VirtualTime clock;
     private final Runnable afterStep;
@@ -36,8 +38,14 @@ final class CooperativeTime implements Time {
     /** The threads that execute a background task, whether they run or wait. */
     private final Set<Thread> taskThreads = new HashSet<>();
 
-    /** The times at which the pausing threads wake up. */
-    private final Queue<Long> alarms = new PriorityQueue<>();
+    /** The pausing threads, in the order in which they wake up. Only the first is notified, as there may be hundreds. */
+    private final NavigableSet<Alarm> alarms =
+            new TreeSet<>(Comparator.comparingLong(Alarm::due).thenComparingLong(Alarm::number));
+
+    private record Alarm(long due, long number, Thread thread) {}
+
+    /** Counts the pauses, and the changes of {@link #tasks} and {@link #running}. */
+    private long changes;
 
     /** The number of background tasks that are submitted and not finished. */
     private int tasks;
@@ -103,7 +111,10 @@ final class CooperativeTime implements Time {
     private synchronized void count(int moreTasks, int moreRunning) {
         tasks += moreTasks;
         running += moreRunning;
-        notifyAll();
+        changes++;
+        if (!alarms.isEmpty()) {
+            LockSupport.unpark(alarms.first().thread());
+        }
     }
 
     /** Returns 1 if this thread executes a background task, and otherwise 0. */
@@ -112,60 +123,81 @@ final class CooperativeTime implements Time {
     }
 
     @Override
-    public synchronized void pause(Duration duration) {
-        Long alarm = nanoTime() + Time.nanos(duration);
+    public void pause(Duration duration) {
         int own = ownTasks();
+        Alarm alarm = addAlarm(duration, own);
+        try {
+            do {
+                awaitTurn(alarm);
+            } while (step(alarm));
+        } finally {
+            removeAlarm(alarm, own);
+        }
+    }
+
+    private synchronized Alarm addAlarm(Duration duration, int own) {
+        Alarm alarm = new Alarm(nanoTime() + Time.nanos(duration), changes, Thread.currentThread());
         alarms.add(alarm);
         count(0, -own);
-        try {
-            while (awaitTurn(alarm)) {
-                // A long pause takes larger steps, or a simulated day would take a real minute.
-                long left = alarm - nanoTime();
-                clock.advance(Duration.ofNanos(Math.min(left, Math.max(STEP.toNanos(), left / 50))));
-                if (!steps.isShutdown()) {
-                    steps.execute(afterStep);
+        return alarm;
+    }
+
+    private synchronized void removeAlarm(Alarm alarm, int own) {
+        alarms.remove(alarm);
+        count(0, own);
+    }
+
+    /** Moves the clock towards the alarm. Returns false if it is due. */
+    private boolean step(Alarm alarm) {
+        long left = alarm.due() - nanoTime();
+        if (left <= 0) {
+            return false;
+        }
+        // A long pause takes larger steps, or a simulated day would take a real minute.
+        clock.advance(Duration.ofNanos(Math.min(left, Math.max(STEP.toNanos(), left / 50))));
+        if (!steps.isShutdown()) {
+            steps.execute(afterStep);
+        }
+        return true;
+    }
+
+    /** Waits until no task runs and no thread wakes up earlier. */
+    private void awaitTurn(Alarm alarm) {
+        long seen = -1;
+        long quietSince = 0;
+        while (!Thread.currentThread().isInterrupted()) {
+            synchronized (this) {
+                if (seen != changes) {
+                    seen = changes;
+                    quietSince = System.nanoTime();
+                }
+                if (alarms.first().equals(alarm)
+                        && (running <= 0 || (System.nanoTime() - quietSince >= RECHECK.toNanos() && areAllBlocked()))) {
+                    return;
                 }
             }
-        } finally {
-            alarms.remove(alarm);
-            count(0, own);
+            LockSupport.parkNanos(RECHECK.toNanos());
         }
+        throw Time.cancelled();
     }
 
-    /** Waits until no task runs and no thread wakes up earlier. Returns whether the clock has to move for the alarm. */
-    private synchronized boolean awaitTurn(long alarm) {
-        boolean stuck = false;
-        while (!(running <= 0 || stuck) || alarms.element() < alarm) {
-            stuck = isStuckAfterWait();
-        }
-        if (Thread.currentThread().isInterrupted()) {
-            throw Time.cancelled();
-        }
-        return nanoTime() < alarm;
-    }
-
-    @SuppressWarnings("WaitNotInLoop") // The callers loop.
-    private synchronized boolean isStuckAfterWait() {
-        long begun = System.nanoTime();
-        try {
-            wait(RECHECK_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw Time.cancelled();
-        }
-        return System.nanoTime() - begun >= TimeUnit.MILLISECONDS.toNanos(RECHECK_MILLIS)
-                && taskThreads.size() == tasks
+    private boolean areAllBlocked() {
+        return taskThreads.size() == tasks
                 && taskThreads.stream()
                         .noneMatch(thread ->
                                 !thread.equals(Thread.currentThread()) && thread.getState() == Thread.State.RUNNABLE);
     }
 
     /** Lets time pass until no background task is left except that of this thread, or until the limit has passed. */
-    synchronized void finishTasks(Duration limit) {
+    void finishTasks(Duration limit) {
         long deadline = nanoTime() + limit.toNanos();
         do {
             pause(STEP);
-        } while (tasks > ownTasks() && nanoTime() < deadline);
+        } while (hasOtherTasks() && nanoTime() < deadline);
+    }
+
+    private synchronized boolean hasOtherTasks() {
+        return tasks > ownTasks();
     }
 
     @Override

@@ -54,6 +54,7 @@ public final class FakeUnderCluster implements UnderCluster {
     private final PodNetwork podNetwork = new PodNetwork();
     private volatile boolean busy;
     private volatile boolean woken;
+    private volatile boolean hasEventThread;
 
     private long writes;
     private long lateAnswer = NEVER;
@@ -192,6 +193,12 @@ public final class FakeUnderCluster implements UnderCluster {
             throw Time.cancelled();
         }
         world.time().advance(CALL_LASTS);
+        if (!hasEventThread) {
+            runCallbacks();
+        }
+    }
+
+    private void runCallbacks() {
         List<Delayed> due = new ArrayList<>();
         synchronized (delayed) {
             delayed.removeIf(one -> !one.due().isAfter(world.time().instant()) && due.add(one));
@@ -289,7 +296,20 @@ public final class FakeUnderCluster implements UnderCluster {
 
     /** Delivers to this JVM's watches all changes that have happened since its last request. */
     public void deliverEvents() {
-        tick();
+        requireAlive();
+        if (hasEventThread) {
+            runCallbacks();
+        } else {
+            tick();
+        }
+    }
+
+    /**
+     * Leaves watch events and delayed tasks to the thread that calls {@link #deliverEvents}. Otherwise they run within
+     * requests, which can deadlock if several threads send requests while they hold the locks of different tenants.
+     */
+    void useEventThread() {
+        hasEventThread = true;
     }
 
     private void crash() {
