@@ -13,11 +13,13 @@ import io.hcp.core.OperatorClient;
 import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.support.pods.Screen;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.fake.FakeCluster;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -132,7 +134,11 @@ class HibernationWeekE2E {
     /** The clock takes larger steps in a long pause, which would delay the operator's timers. */
     private static void passUntil(FakeCluster cluster, Instant end) {
         while (cluster.now().isBefore(end)) {
+            Instant day = cluster.now().truncatedTo(ChronoUnit.DAYS);
             cluster.advance(Collections.min(List.of(Duration.ofMinutes(10), Duration.between(cluster.now(), end))));
+            if (Duration.between(day, cluster.now()).toDays() > 0) {
+                Screen.tell("simulated until " + cluster.now());
+            }
         }
     }
 
