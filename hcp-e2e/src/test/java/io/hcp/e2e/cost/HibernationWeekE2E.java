@@ -97,6 +97,7 @@ class HibernationWeekE2E {
     }
 
     @Test
+    @SuppressWarnings("try")
     void tenants_throughAWeek_followTheirSchedules(TestReporter reporter) {
         String[] namespaces = IntStream.range(0, TENANTS / PER_NAMESPACE)
                 .mapToObj(number -> "team-" + number)
