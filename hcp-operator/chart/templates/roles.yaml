@@ -376,7 +376,6 @@ rules:
   resources:
   - tlsroutes
   verbs:
-  - get
   - update
 {{- end }}
 ---

@@ -50,7 +50,7 @@ public final class OperatorRoles {
                 Roles.rule(TenantCrd.GROUP, List.of(TenantCrd.PLURAL), List.of("delete")), // for a hand-back
                 Roles.rule("", List.of("services"), List.of("update")),
                 Roles.rule("networking.k8s.io", List.of("ingresses"), List.of("get", "update")),
-                Roles.rule("gateway.networking.k8s.io", List.of("tlsroutes"), List.of("get", "update")));
+                Roles.rule("gateway.networking.k8s.io", List.of("tlsroutes"), List.of("update")));
     }
 
     private static Rule[] cluster() {
