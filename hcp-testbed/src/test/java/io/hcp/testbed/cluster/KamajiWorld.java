@@ -2,6 +2,7 @@ package io.hcp.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
@@ -128,8 +129,16 @@ public final class KamajiWorld {
         create(Kind.SECRET, name, name, JsonText.write(Map.of("data", data)));
     }
 
-    /** Creates an object that Kamaji's TenantControlPlane owns. */
-    public void create(Kind kind, String name, String component, String json) {
+    /** Gives the tenant an Ingress or a TLSRoute, and returns it. */
+    @CanIgnoreReturnValue
+    public ClusterObject addRoute(String field, Kind kind) {
+        world.restore(
+                List.of(object(RESOURCE).with("Acme.example.com:443", "spec", "controlPlane", field, "hostname")));
+        create(kind, "acme", field, "{\"spec\": {\"rules\": [{}]}}");
+        return object(kind + " acme");
+    }
+
+    private void create(Kind kind, String name, String component, String json) {
         Map<String, Object> owner = Map.of(
                 "apiVersion",
                 KamajiTenant.KIND.apiVersion(),

@@ -41,7 +41,9 @@ public final class Rights {
     /** Returns the permissions that a request to the simulated cluster needs. */
     public static List<String> needed(String request) {
         String[] words = request.split(" ", -1);
-        String resource = (words[1].toLowerCase(Locale.ROOT) + "s").replaceAll("ys$", "ies");
+        String resource = (words[1].toLowerCase(Locale.ROOT) + "s")
+                .replaceAll("ys$", "ies")
+                .replaceAll("sss$", "sses");
         return switch (words[0]) {
             // The library applies only to PersistentVolumeClaims that exist.
             case "apply" ->

@@ -20,17 +20,10 @@ class KamajiRoutesTest {
         return Stream.of(new KamajiRoute("ingress", Kind.INGRESS), new KamajiRoute("gateway", Kind.TLS_ROUTE));
     }
 
-    private ClusterObject add(KamajiRoute route) {
-        kamaji.world.restore(List.of(kamaji.object(KamajiWorld.RESOURCE)
-                .with("Acme.example.com:443", "spec", "controlPlane", route.field(), "hostname")));
-        kamaji.create(route.kind(), "acme", route.field(), "{\"spec\": {\"rules\": [{}]}}");
-        return kamaji.object(route.kind() + " acme");
-    }
-
     @ParameterizedTest
     @MethodSource("routes")
     void confirm_routeToALoadBalancer_keepsTheRouteAndItsName(KamajiRoute route) {
-        ClusterObject before = add(route);
+        ClusterObject before = kamaji.addRoute(route.field(), route.kind());
 
         kamaji.adopt();
         kamaji.on(hcp -> {
@@ -48,7 +41,7 @@ class KamajiRoutesTest {
     @ParameterizedTest
     @MethodSource("routes")
     void handBack_route_staysKamajis(KamajiRoute route) {
-        ClusterObject before = add(route);
+        ClusterObject before = kamaji.addRoute(route.field(), route.kind());
 
         kamaji.adopt();
         kamaji.on(hcp -> hcp.adoptions().handBack("acme").await(LIMIT));
@@ -60,7 +53,7 @@ class KamajiRoutesTest {
     @MethodSource("routes")
     @Tag("remedy")
     void start_routeWithoutALoadBalancer_isRefusedUntilThereIsOne(KamajiRoute route) {
-        ClusterObject unused = add(route);
+        kamaji.addRoute(route.field(), route.kind());
         ClusterObject service = kamaji.object("Service acme");
         kamaji.world.restore(List.of(service.with("NodePort", "spec", "type")));
 

@@ -160,6 +160,8 @@ class PodsAdoptionRequestsTest extends RequestedPods {
 
     @Test
     void roles_forAdoption_areExactlyWhatTheOperatorLacks() {
+        kamaji.addRoute("ingress", Kind.INGRESS);
+        kamaji.addRoute("gateway", Kind.TLS_ROUTE);
         Instance operator = answering();
         start(KamajiWorld.ACME);
         assertEnds("start", "Done");
