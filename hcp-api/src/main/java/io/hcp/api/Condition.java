@@ -151,6 +151,11 @@ public record Condition(String type, Status status, String reason, String messag
         message = Redaction.ofMessage(message);
     }
 
+    /** Returns whether this condition has the given type and status {@code TRUE}. */
+    public boolean isTrue(String type) {
+        return this.type.equals(type) && status == Status.TRUE;
+    }
+
     /** The status of a condition. */
     public enum Status {
         TRUE,

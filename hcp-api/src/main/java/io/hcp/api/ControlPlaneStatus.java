@@ -35,9 +35,7 @@ public record ControlPlaneStatus(
 
     /** Returns whether the tenant hibernates, so that none of its components should run. */
     public boolean hibernated() {
-        return condition(Condition.HIBERNATED)
-                .filter(condition -> condition.status() == Condition.Status.TRUE)
-                .isPresent();
+        return conditions.stream().anyMatch(condition -> condition.isTrue(Condition.HIBERNATED));
     }
 
     /**

@@ -51,9 +51,7 @@ public record TenantSummary(
 
     /** Returns whether the tenant hibernates, so that none of its components should run. */
     public boolean hibernated() {
-        return condition(Condition.HIBERNATED)
-                .filter(condition -> condition.status() == Condition.Status.TRUE)
-                .isPresent();
+        return conditions.stream().anyMatch(condition -> condition.isTrue(Condition.HIBERNATED));
     }
 
     /** The state of the tenant's last operation. Later versions may add phases. */

@@ -194,7 +194,7 @@ public final class TunnelServer {
         if (tenant.addons().konnectivity() && network.isRoutedByName()) {
             return tenant.addons()
                     .withKonnectivityHostname(network.tunnelHostname())
-                    .withKonnectivityPort(network.port().orElse(NetworkProfile.ROUTED_PORT));
+                    .withKonnectivityPort(network.routedPort());
         }
         return sharesService(tenant) || (tenant.addons().konnectivity() && network.sharesAddress())
                 ? tenant.addons()

@@ -228,6 +228,11 @@ public abstract class NetworkProfile implements WithNetworkProfile {
         return gateway().isPresent() || ownRoutes();
     }
 
+    /** Returns the port of the proxy for a tenant that {@link #isRoutedByName()}. */
+    public Port routedPort() {
+        return port().orElse(ROUTED_PORT);
+    }
+
     /**
      * Returns the name under which the pods of a tenant that {@link #isRoutedByName()} reach its API, for example
      * {@code acme--pods.example.com} for {@code acme.example.com}.

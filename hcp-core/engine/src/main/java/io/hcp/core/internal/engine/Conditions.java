@@ -21,7 +21,7 @@ public final class Conditions {
             return new Condition(Condition.READY, Status.FALSE, "Deleting", "the tenant is being deleted");
         }
         Optional<Condition> asleep = health.conditions().stream()
-                .filter(condition -> condition.type().equals(Condition.HIBERNATED) && condition.status() == Status.TRUE)
+                .filter(condition -> condition.isTrue(Condition.HIBERNATED))
                 .findFirst();
         if (asleep.isPresent()) {
             return new Condition(

@@ -67,7 +67,7 @@ record PolledDirectory(EngineBackend backend) implements TenantDirectory {
                 : last.map(PolledDirectory::phase).orElse(Phase.PENDING);
         boolean hibernates = health.conditions().stream()
                 .anyMatch(condition ->
-                        condition.type().equals(Condition.HIBERNATED) && condition.status() == Condition.Status.TRUE);
+                        condition.isTrue(Condition.HIBERNATED));
         int replicas = spec.controlPlane().replicas().orElse(1);
         return new TenantSummary(
                 Optional.empty(),

@@ -16,6 +16,11 @@ public final class NodePorts {
         return port.number() >= FIRST && port.number() <= LAST;
     }
 
+    /** Returns whether a tenant at a shared address still waits for the under cluster to assign its port. */
+    public static boolean isUnassigned(NetworkProfile network) {
+        return network.sharesAddress() && network.port().isEmpty();
+    }
+
     /**
      * Returns whether a tenant at a shared address keeps a port that it had with the settings {@code before}. It keeps
      * any port that can be a node port, because a recovery removes {@code sharesAddress} and GitOps sets it again.

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.endpoint;
 
+import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
@@ -69,7 +70,7 @@ public record EndpointPlanner(EndpointSteps steps) {
         if (ServiceState.known(network).isEmpty()) {
             return Optional.of("the Service has no address yet");
         }
-        if (network.sharesAddress() && network.port().isEmpty()) {
+        if (NodePorts.isUnassigned(network)) {
             return Optional.of("the Service has no port at the shared address yet");
         }
         return plan.observed()

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.endpoint;
 
+import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
@@ -32,35 +33,38 @@ public record FreeEndpoint(ClusterObjects objects, ObjectCache cache, RoutedName
     private static final String TUNNEL_PORT = "spec.addons.konnectivity.port";
 
     public void require(TenantControlPlane spec, StoredTenant stored) {
-        List<ClusterObject> routes =
-                spec.networkProfile().gateway().map(this::listRoutes).orElse(List.of());
-        if (!keepsHostname(spec, stored)) {
-            routed.requireFree(spec, routes);
-        }
-        if (spec.networkProfile().exposure().equals(Optional.of(ExposureType.LOAD_BALANCER))
-                && !returnsToItsAddress(spec, stored)) {
-            requireFree(PORT, spec.networkProfile(), PodTopology.PORTS.apiServer());
-            if (spec.addons().konnectivity()) {
-                requireFree(TUNNEL_PORT, TunnelServer.network(spec), TunnelServer.AGENT_PORT);
-            }
-        }
+        conflict(spec, stored).ifPresent(taken -> {
+            throw new InvalidSpecException(taken);
+        });
     }
 
     /** Like {@link #require}, for a spec from a snapshot, whose fields the user cannot change. */
     public void requireToRestore(TenantControlPlane spec, StoredTenant stored) {
-        try {
-            require(spec, stored);
-        } catch (InvalidSpecException e) {
-            Problem taken = e.problems().stream()
-                    .filter(problem -> List.of("PortTaken", "HostnameTaken").contains(problem.code()))
-                    .findFirst()
-                    .orElseThrow(() -> e);
+        conflict(spec, stored).ifPresent(taken -> {
             throw new HcpException(
                     ErrorKind.BLOCKED,
                     "%s: tenant \"%s\" has %s %s in the snapshot, but another tenant or server uses it"
                             .formatted(taken.code(), spec.name(), taken.path(), taken.value()),
                     "change or delete the tenant, Service or TLSRoute that uses it, or restore the snapshot under another name, which gives the tenant a new endpoint");
+        });
+    }
+
+    /** Returns the first name or port of the spec that another tenant or server uses. */
+    private Optional<Problem> conflict(TenantControlPlane spec, StoredTenant stored) {
+        List<ClusterObject> routes =
+                spec.networkProfile().gateway().map(this::listRoutes).orElse(List.of());
+        Optional<Problem> name = keepsHostname(spec, stored) ? Optional.empty() : routed.conflict(spec, routes);
+        return name.or(() -> returnsToItsAddress(spec, stored) ? Optional.empty() : portConflict(spec));
+    }
+
+    private Optional<Problem> portConflict(TenantControlPlane spec) {
+        if (!spec.networkProfile().exposure().equals(Optional.of(ExposureType.LOAD_BALANCER))) {
+            return Optional.empty();
         }
+        return portConflict(PORT, spec.networkProfile(), PodTopology.PORTS.apiServer())
+                .or(() -> spec.addons().konnectivity()
+                        ? portConflict(TUNNEL_PORT, TunnelServer.network(spec), TunnelServer.AGENT_PORT)
+                        : Optional.empty());
     }
 
     /** A retained tenant asks for the address that it had. That is no change, so the load balancer decides. */
@@ -96,29 +100,28 @@ public record FreeEndpoint(ClusterObjects objects, ObjectCache cache, RoutedName
                                         "install the Gateway API 1.5 or later, and update hcp's roles: TLSRoutes of version v1 cannot be listed")));
     }
 
-    private void requireFree(String path, NetworkProfile network, int usual) {
+    private Optional<Problem> portConflict(String path, NetworkProfile network, int usual) {
         Optional<IpAddress> address = network.address().filter(known -> !NodeProxy.isOfNodes(known));
-        if (address.isEmpty() || (network.sharesAddress() && network.port().isEmpty())) {
-            return;
+        if (address.isEmpty() || NodePorts.isUnassigned(network)) {
+            return Optional.empty();
         }
         Port port = network.port().orElse(new Port(usual));
         List<ServiceView> own =
                 cache.all(Kind.SERVICE).stream().map(ServiceView::new).toList();
         if (own.stream().anyMatch(service -> uses(service, address.get(), port))) {
-            return;
+            return Optional.empty();
         }
-        objects.list(Kind.SERVICE, Map.of()).stream()
+        boolean needsNodePort = network.sharesAddress() && own.stream().noneMatch(service -> service.hasNodePort(port));
+        return objects.list(Kind.SERVICE, Map.of()).stream()
                 .filter(service -> !List.of(
                                 routed.names().controlPlane(), routed.names().tunnel())
                         .contains(service.name()))
                 .filter(service -> uses(new ServiceView(service), address.get(), port))
                 .findFirst()
-                .ifPresent(service -> {
-                    throw taken(path, port, service.id() + " already uses this port at " + address.get());
-                });
-        if (network.sharesAddress() && own.stream().noneMatch(service -> service.hasNodePort(port))) {
-            requireNodePort(path, port);
-        }
+                .map(service -> taken(path, port, service.id() + " already uses this port at " + address.get()))
+                .or(() -> needsNodePort && isAllocated(port)
+                        ? Optional.of(taken(path, port, "another Service of the under cluster already uses this port"))
+                        : Optional.empty());
     }
 
     private static boolean uses(ServiceView service, IpAddress address, Port port) {
@@ -126,7 +129,7 @@ public record FreeEndpoint(ClusterObjects objects, ObjectCache cache, RoutedName
     }
 
     /** Only the API server knows the ports of all namespaces, so it gets a Service with this node port as a dry run. */
-    private void requireNodePort(String path, Port port) {
+    private boolean isAllocated(Port port) {
         ClusterObject trial = ClusterObject.named(
                         Kind.SERVICE, routed.names().namespace(), routed.names().tunnel() + "-port")
                 .with(
@@ -138,22 +141,22 @@ public record FreeEndpoint(ClusterObjects objects, ObjectCache cache, RoutedName
                         "spec");
         try {
             objects.requireAccepted(trial);
+            return false;
         } catch (HcpException e) {
-            if (e.problem().contains("already allocated")) {
-                throw taken(path, port, "another Service of the under cluster already uses this port");
-            }
-            if (e.retryable()) {
+            boolean isAllocated = e.problem().contains("already allocated");
+            if (e.retryable() && !isAllocated) {
                 throw e;
             }
             // A policy may forbid Services of type NodePort. The real Service is checked when it is applied.
+            return isAllocated;
         }
     }
 
-    private static InvalidSpecException taken(String path, Port port, String reason) {
-        return new InvalidSpecException(Problem.of(
+    private static Problem taken(String path, Port port, String reason) {
+        return Problem.of(
                 "PortTaken",
                 path,
                 port,
-                "use another port, or leave it out and set networkProfile.sharesAddress: " + reason));
+                "use another port, or leave it out and set networkProfile.sharesAddress: " + reason);
     }
 }

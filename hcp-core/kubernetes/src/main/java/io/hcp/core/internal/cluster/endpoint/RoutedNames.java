@@ -53,24 +53,23 @@ public record RoutedNames(UnderCluster cluster, TenantNames names, CertificateSt
     }
 
     /**
-     * Throws if the spec's host name leads to another server, whose clients a second route could take away.
+     * Returns a problem if the spec's host name leads to another server, whose clients a second route could take away.
      *
      * @param routes the TLSRoutes of the namespace. They reveal the names of tenants that hibernate or are down
      */
-    void requireFree(TenantControlPlane spec, List<ClusterObject> routes) {
-        Route.of(names, spec).stream()
+    Optional<Problem> conflict(TenantControlPlane spec, List<ClusterObject> routes) {
+        return Route.of(names, spec).stream()
                 .limit(1)
                 .filter(route -> routes.stream().anyMatch(other -> competes(other, route))
                         || presented(spec, route)
                                 .filter(found -> isFor(route, found) && !isOwn(found))
                                 .isPresent())
-                .forEach(route -> {
-                    throw new InvalidSpecException(Problem.of(
-                            "HostnameTaken",
-                            "spec.networkProfile.hostname",
-                            route.hostname(),
-                            "use another name, or delete the tenant, TLSRoute or server that has this one"));
-                });
+                .findFirst()
+                .map(route -> Problem.of(
+                        "HostnameTaken",
+                        "spec.networkProfile.hostname",
+                        route.hostname(),
+                        "use another name, or delete the tenant, TLSRoute or server that has this one"));
     }
 
     private static boolean competes(ClusterObject other, Route route) {
@@ -85,7 +84,7 @@ public record RoutedNames(UnderCluster cluster, TenantNames names, CertificateSt
     }
 
     private static int port(TenantControlPlane spec) {
-        return spec.networkProfile().port().orElse(NetworkProfile.ROUTED_PORT).number();
+        return spec.networkProfile().routedPort().number();
     }
 
     private boolean isOwn(X509Certificate certificate) {

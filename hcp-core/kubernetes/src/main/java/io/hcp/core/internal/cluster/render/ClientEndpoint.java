@@ -39,10 +39,9 @@ public record ClientEndpoint(TenantControlPlane tenant) {
 
     private int port() {
         NetworkProfile network = tenant.networkProfile();
-        return network.port()
-                .or(() -> Optional.of(NetworkProfile.ROUTED_PORT).filter(any -> network.isRoutedByName()))
-                .map(Port::number)
-                .orElse(PodTopology.PORTS.apiServer());
+        return network.isRoutedByName()
+                ? network.routedPort().number()
+                : network.port().map(Port::number).orElse(PodTopology.PORTS.apiServer());
     }
 
     /** Returns the IP address that Service {@code kubernetes} in the tenant forwards to. */
@@ -91,7 +90,7 @@ public record ClientEndpoint(TenantControlPlane tenant) {
     public Optional<String> locksOut(URI known) {
         UrlAuthority server = UrlAuthority.of(known);
         NetworkProfile network = tenant.networkProfile();
-        boolean awaitsPort = network.sharesAddress() && network.port().isEmpty();
+        boolean awaitsPort = NodePorts.isUnassigned(network);
         if (isKnown() && !awaitsPort && server.port() == port() && isServed(server.host())) {
             return Optional.empty();
         }
