@@ -44,8 +44,7 @@ public record Adopter(
     /** Plans the adoption of a Kamaji tenant that the library has not changed yet. */
     ClusterPlan toStart(TenantControlPlane submitted, StoredTenant stored) {
         KamajiTenant running = kamaji.read();
-        List<Obstacle> blockers = new ArrayList<>(KamajiBlockers.of(running));
-        blockers.addAll(kamaji.missingRoutes(running));
+        List<Obstacle> blockers = new ArrayList<>(kamaji.blockers(running));
         if (stored.resource().isPresent() || !stored.secrets().secrets().isEmpty()) {
             blockers.add(new Obstacle(
                     ErrorKind.BLOCKED,

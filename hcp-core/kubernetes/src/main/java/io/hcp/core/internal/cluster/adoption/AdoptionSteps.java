@@ -64,7 +64,7 @@ public record AdoptionSteps(
             kamaji.pause(context.lease());
             if (SavedObjects.in(cache.secrets()).isEmpty() && cache.caSecret().isEmpty()) {
                 KamajiTenant running = kamaji.read();
-                Blockers.requireNone(KamajiBlockers.of(running));
+                Blockers.requireNone(kamaji.blockers(running));
                 new AdoptedSpec(running).check(context.spec());
                 cache.put(kamaji.objects()
                         .create(

@@ -103,8 +103,13 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
                         "let Kamaji reconcile the tenant until it is Ready"));
     }
 
+    /** Returns why the tenant cannot be adopted. */
+    List<Obstacle> blockers(KamajiTenant running) {
+        return Stream.concat(KamajiBlockers.of(running).stream(), missingRoutes(running).stream()).toList();
+    }
+
     /** Returns a blocker for each route that cannot be read, since the confirmation could not keep it. */
-    List<Obstacle> missingRoutes(KamajiTenant running) {
+    private List<Obstacle> missingRoutes(KamajiTenant running) {
         return KamajiRoute.of(running.resource()).stream()
                 .filter(route -> objects.get(route.kind(), name).isEmpty())
                 .map(route -> new Obstacle(

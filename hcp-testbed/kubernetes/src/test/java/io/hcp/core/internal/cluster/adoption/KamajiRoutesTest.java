@@ -1,5 +1,8 @@
 package io.hcp.core.internal.cluster.adoption;
 
+import io.hcp.api.error.HcpException;
+import io.hcp.testbed.fake.Crashed;
+import io.hcp.testbed.fake.FakeUnderCluster;
 import static io.hcp.testbed.cluster.KamajiWorld.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -60,6 +63,24 @@ class KamajiRoutesTest {
         assertThatThrownBy(kamaji::adopt).hasMessageContaining("set serviceType LoadBalancer");
 
         kamaji.world.restore(List.of(service));
+        kamaji.adopt();
+        kamaji.assertIsAdopted();
+    }
+
+    @ParameterizedTest
+    @MethodSource("routes")
+    @Tag("remedy")
+    void resume_routeWasDeletedAfterThePlan_isRefusedUntilItIsBack(KamajiRoute route) {
+        ClusterObject created = kamaji.addRoute(route.field(), route.kind());
+        FakeUnderCluster victim = kamaji.world.open().crashAt(1, true);
+        assertThatThrownBy(() -> kamaji.on(
+                        victim, hcp -> hcp.adoptions().start(KamajiWorld.ACME).await(LIMIT)))
+                .isInstanceOfAny(HcpException.class, Crashed.class);
+        kamaji.world.destroy(created.id());
+
+        assertThatThrownBy(kamaji::adopt).hasMessageContaining("has no " + route.kind() + " of version");
+
+        kamaji.world.restore(List.of(created));
         kamaji.adopt();
         kamaji.assertIsAdopted();
     }
