@@ -184,7 +184,7 @@ public interface ControlPlane {
 
     /**
      * Revokes a join token. Nodes that have already joined stay in the cluster. Does nothing if the token no longer
-     * exists.
+     * exists. On the Kubernetes backend, first wakes a hibernated tenant for some minutes, and blocks until it is ready.
      *
      * @param id the token's {@link JoinToken#id}
      * @throws InvalidSpecException if {@code id} is not a well-formed token ID

@@ -63,6 +63,18 @@ class HibernatedTenantsTest extends OnFakeCluster {
     }
 
     @Test
+    void revokeJoinToken_whileTheOperatorRuns_wakesTheTenantBriefly() {
+        TenantHandle acme = asleep(ACME);
+
+        hcp.get("acme").orElseThrow().revokeJoinToken("abcdef");
+
+        cluster.settle();
+        assertThat(acme.summary().ready()).isTrue();
+        cluster.advance(Duration.ofMinutes(15));
+        assertThat(acme.summary().hibernated()).isTrue();
+    }
+
+    @Test
     void drain_hibernatedTenant_keepsItAwakeUntilTheConfirmation() {
         tenants.addSharedEtcd("shared");
         TenantHandle acme = asleep(ACME.withDataStore(d -> d.name("shared")));

@@ -208,6 +208,15 @@ public interface EngineTenant extends TenantBackend {
     }
 
     /**
+     * Asks that a tenant which should hibernate be awake for some minutes, if the backend supports that.
+     *
+     * @return whether the tenant must be reconciled before its API responds
+     */
+    default boolean requestWake() {
+        return false;
+    }
+
+    /**
      * Writes objects to the tenant's API server in the given order. They are written immediately, not as a step of a
      * plan.
      *

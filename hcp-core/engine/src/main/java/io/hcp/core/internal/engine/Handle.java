@@ -1,5 +1,6 @@
 package io.hcp.core.internal.engine;
 
+import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.ControlPlaneStatus;
@@ -34,6 +35,7 @@ import java.util.stream.Stream;
 /** The {@link ControlPlane} that users get for one tenant. */
 record Handle(Engine engine, TenantControlPlane spec, Optional<Operation> operation) implements ControlPlane {
     private static final Set<String> BUILT_IN_CONDITIONS = Set.of(Condition.READY, Condition.RECONCILED);
+    private static final Duration WAKE_LIMIT = Duration.ofMinutes(15);
 
     @Override
     public ControlPlaneStatus status() {
@@ -126,7 +128,11 @@ record Handle(Engine engine, TenantControlPlane spec, Optional<Operation> operat
 
     @Override
     public void revokeJoinToken(String id) {
-        tenant().write(List.of(BootstrapToken.revoked(id)));
+        TenantObject revoked = BootstrapToken.revoked(id);
+        if (tenant().requestWake()) {
+            engine.reconcileAnew(spec.name()).await(WAKE_LIMIT);
+        }
+        tenant().write(List.of(revoked));
     }
 
     @Override

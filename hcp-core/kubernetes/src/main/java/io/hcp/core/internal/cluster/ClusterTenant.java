@@ -1,5 +1,7 @@
 package io.hcp.core.internal.cluster;
 
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
+import io.hcp.core.internal.cluster.state.WakeRequest;
 import io.hcp.api.Condition;
 import io.hcp.api.JoinToken;
 import io.hcp.api.TenantCertificate;
@@ -247,6 +249,13 @@ final class ClusterTenant implements EngineTenant {
                 Map.of());
         write(tokenResources.objects());
         return tokenResources.token();
+    }
+
+    @Override
+    public boolean requestWake() {
+        ClusterObjects objects = base.cluster.objects();
+        return new WakeRequest(objects, objects::replaceAsUser)
+                .send(base.names.tenant(), base.cluster.serverTime(base.time.instant()));
     }
 
     @Override

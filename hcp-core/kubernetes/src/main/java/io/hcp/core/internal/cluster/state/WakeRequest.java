@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.state;
 
+import java.util.function.Consumer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -14,9 +15,14 @@ import java.time.Instant;
 /**
  * Lets work that holds no lease of a tenant ask for a running API. The process that reconciles the tenant wakes it.
  *
- * @param lease the lease of that work
+ * @param write replaces the tenant's custom resource
  */
-public record WakeRequest(ClusterObjects objects, Lease lease) {
+public record WakeRequest(ClusterObjects objects, Consumer<ClusterObject> write) {
+    /** Creates a request that is written under the lease of that work. */
+    public WakeRequest(ClusterObjects objects, Lease lease) {
+        this(objects, tenant -> objects.replace(lease, tenant));
+    }
+
     /** Wakes the tenant, or keeps it from falling asleep. Returns whether the caller must wait for its API. */
     @CanIgnoreReturnValue
     public boolean send(String tenant, Instant now) {
@@ -25,7 +31,7 @@ public record WakeRequest(ClusterObjects objects, Lease lease) {
                 .map(object -> {
                     ClusterObject kept = HibernationState.keptAwake(object, now);
                     if (!kept.equals(object)) {
-                        objects.replace(lease, kept);
+                        write.accept(kept);
                     }
                     return HibernationState.isAsleep(object)
                             || new StatusView(object).phase().equals("Progressing");
