@@ -247,4 +247,10 @@ class PodsSharedAddressTest extends MaintainedPods {
 
         assertThat(apply(sharing("acme")).endpoint().getPort()).isNotEqualTo(before.getPort());
     }
+
+    @Test
+    void sharesAddress_portOutsideTheDefaultRangeOfNodePorts_isAWarningInThePlan() {
+        assertThat(hcp.plan(sharing("acme").withNetworkProfile(n -> n.port(6443))).steps().toString())
+                .contains("port 6443 is also used as the node port, because networkProfile.sharesAddress is set");
+    }
 }
