@@ -24,16 +24,16 @@ public final class ScenarioRunner {
 
     private final String commit = Checkout.commit();
 
-    /**
-     * Returns false if the scenario failed or could not run. A missed goal is recorded, but is no failure.
-     *
-     * @param next the scenario that follows, which may need the shared under cluster
-     */
     /** Returns whether this JVM runs in namespaces of its own. */
     public static boolean isUnshared() {
         return Boolean.getBoolean(ISOLATED);
     }
 
+    /**
+     * Returns false if the scenario failed or could not run. A missed goal is recorded, but is no failure.
+     *
+     * @param next the scenario that follows, which may need the shared under cluster
+     */
     boolean run(ScenarioClass scenario, String inputs, Optional<ScenarioClass> next) {
         if (scenario.isolated() && !isUnshared()) {
             // The child process has no network to download these.

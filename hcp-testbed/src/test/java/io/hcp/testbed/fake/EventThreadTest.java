@@ -11,7 +11,7 @@ class EventThreadTest {
     @Test
     void later_withAnEventThread_doesNotRunWithinARequest() {
         FakeUnderCluster process = new UnderWorld().open();
-        process.useEventThread();
+        process.callbacks().useEventThread();
         AtomicBoolean hasRun = new AtomicBoolean();
         process.later(Duration.ZERO, () -> hasRun.set(true));
 

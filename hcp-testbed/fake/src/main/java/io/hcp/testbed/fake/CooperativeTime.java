@@ -171,8 +171,7 @@ final class CooperativeTime implements Time {
                     seen = changes;
                     quietSince = System.nanoTime();
                 }
-                if (alarms.first().equals(alarm)
-                        && (running <= 0 || (System.nanoTime() - quietSince >= RECHECK.toNanos() && areAllBlocked()))) {
+                if (alarms.first().equals(alarm) && (running <= 0 || isStalled(quietSince))) {
                     return;
                 }
             }
@@ -181,8 +180,10 @@ final class CooperativeTime implements Time {
         throw Time.cancelled();
     }
 
-    private boolean areAllBlocked() {
-        return taskThreads.size() == tasks
+    /** Returns whether nothing has changed for a while, and each running task is blocked. */
+    private boolean isStalled(long quietSince) {
+        return System.nanoTime() - quietSince >= RECHECK.toNanos()
+                && taskThreads.size() == tasks
                 && taskThreads.stream()
                         .noneMatch(thread ->
                                 !thread.equals(Thread.currentThread()) && thread.getState() == Thread.State.RUNNABLE);

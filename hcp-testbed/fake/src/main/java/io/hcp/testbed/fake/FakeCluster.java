@@ -86,7 +86,7 @@ public final class FakeCluster implements AutoCloseable {
     }
 
     private Backend open(FakeUnderCluster process) {
-        process.useEventThread();
+        process.callbacks().useEventThread();
         process.lost().setDisconnected(!available);
         processes.add(process);
         return new ClusterBackend(

@@ -42,7 +42,6 @@ public final class FakeUnderCluster implements UnderCluster {
 
     private final UnderWorld world;
     private final int number;
-    private final List<Delayed> delayed = new ArrayList<>();
     private final List<String> requests = new ArrayList<>();
     private final Set<Kind> followed = ConcurrentHashMap.newKeySet();
     private final LostRequests lost = new LostRequests();
@@ -54,19 +53,20 @@ public final class FakeUnderCluster implements UnderCluster {
     private final PodNetwork podNetwork = new PodNetwork();
     private volatile boolean busy;
     private volatile boolean woken;
-    private volatile boolean hasEventThread;
 
     private long writes;
     private long lateAnswer = NEVER;
     private long crashBefore = NEVER;
     private long crashAfter = NEVER;
     private final FakeFollowing following;
+    private final FakeCallbacks callbacks;
     private volatile boolean dead;
 
     FakeUnderCluster(UnderWorld world, int number) {
         this.number = number;
         this.world = world;
         this.following = new FakeFollowing(this);
+        this.callbacks = new FakeCallbacks(world.time(), following);
         this.time = new ProcessTime(world.time());
         this.observed = new ObservedLeases(time);
         this.processLease = new FakeProcessLease(world.time(), toString());
@@ -80,8 +80,6 @@ public final class FakeUnderCluster implements UnderCluster {
     UnderWorld world() {
         return world;
     }
-
-    private record Delayed(Instant due, Runnable work) {}
 
     /**
      * Schedules a crash of this JVM at one of its writes.
@@ -193,18 +191,7 @@ public final class FakeUnderCluster implements UnderCluster {
             throw Time.cancelled();
         }
         world.time().advance(CALL_LASTS);
-        if (!hasEventThread) {
-            runCallbacks();
-        }
-    }
-
-    private void runCallbacks() {
-        List<Delayed> due = new ArrayList<>();
-        synchronized (delayed) {
-            delayed.removeIf(one -> !one.due().isAfter(world.time().instant()) && due.add(one));
-        }
-        following.deliverChanges();
-        due.forEach(one -> one.work().run());
+        callbacks.beforeRequest();
     }
 
     void requireAlive() {
@@ -297,19 +284,11 @@ public final class FakeUnderCluster implements UnderCluster {
     /** Delivers to this JVM's watches all changes that have happened since its last request. */
     public void deliverEvents() {
         requireAlive();
-        if (hasEventThread) {
-            runCallbacks();
-        } else {
-            tick();
-        }
+        callbacks.deliver(this::tick);
     }
 
-    /**
-     * Leaves watch events and delayed tasks to the thread that calls {@link #deliverEvents}. Otherwise they run within
-     * requests, which can deadlock if several threads send requests while they hold the locks of different tenants.
-     */
-    void useEventThread() {
-        hasEventThread = true;
+    FakeCallbacks callbacks() {
+        return callbacks;
     }
 
     private void crash() {
@@ -456,9 +435,7 @@ public final class FakeUnderCluster implements UnderCluster {
 
     @Override
     public void later(Duration delay, Runnable work) {
-        synchronized (delayed) {
-            delayed.add(new Delayed(world.time().instant().plus(delay), work));
-        }
+        callbacks.later(delay, work);
     }
 
     @Override
