@@ -1,6 +1,5 @@
 package io.hcp.core.internal.engine;
 
-import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.api.Condition;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.ControlPlaneStatus;
@@ -16,6 +15,7 @@ import io.hcp.api.progress.OperationState;
 import io.hcp.api.spi.ChangeRequest;
 import io.hcp.api.spi.TenantHealth;
 import io.hcp.api.usage.TenantUsage;
+import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.worker.BootstrapToken;

@@ -65,9 +65,7 @@ record PolledDirectory(EngineBackend backend) implements TenantDirectory {
         Phase phase = health.deleting()
                 ? Phase.DELETING
                 : last.map(PolledDirectory::phase).orElse(Phase.PENDING);
-        boolean hibernates = health.conditions().stream()
-                .anyMatch(condition ->
-                        condition.isTrue(Condition.HIBERNATED));
+        boolean hibernates = health.conditions().stream().anyMatch(condition -> condition.isTrue(Condition.HIBERNATED));
         int replicas = spec.controlPlane().replicas().orElse(1);
         return new TenantSummary(
                 Optional.empty(),

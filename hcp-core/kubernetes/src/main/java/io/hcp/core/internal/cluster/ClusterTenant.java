@@ -1,7 +1,5 @@
 package io.hcp.core.internal.cluster;
 
-import io.hcp.core.internal.cluster.gateway.ClusterObjects;
-import io.hcp.core.internal.cluster.state.WakeRequest;
 import io.hcp.api.Condition;
 import io.hcp.api.JoinToken;
 import io.hcp.api.TenantCertificate;
@@ -18,10 +16,12 @@ import io.hcp.api.spi.TenantHealth;
 import io.hcp.api.spi.TenantLease;
 import io.hcp.core.internal.blueprint.TenantObject;
 import io.hcp.core.internal.catalog.ReleaseCatalog;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
 import io.hcp.core.internal.cluster.state.StoredTenant;
+import io.hcp.core.internal.cluster.state.WakeRequest;
 import io.hcp.core.internal.cluster.step.ClusterPlan;
 import io.hcp.core.internal.cluster.usage.ClusterUsage;
 import io.hcp.core.internal.engine.EngineTenant;

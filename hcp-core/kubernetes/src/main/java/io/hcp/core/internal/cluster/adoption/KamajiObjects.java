@@ -105,7 +105,8 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
 
     /** Returns why the tenant cannot be adopted. */
     List<Obstacle> blockers(KamajiTenant running) {
-        return Stream.concat(KamajiBlockers.of(running).stream(), missingRoutes(running).stream()).toList();
+        return Stream.concat(KamajiBlockers.of(running).stream(), missingRoutes(running).stream())
+                .toList();
     }
 
     /** Returns a blocker for each route that cannot be read, since the confirmation could not keep it. */

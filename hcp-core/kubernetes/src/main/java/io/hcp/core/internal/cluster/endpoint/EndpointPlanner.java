@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.endpoint;
 
-import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
@@ -15,6 +14,7 @@ import io.hcp.core.internal.cluster.render.ClientEndpoint;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.view.ServiceView;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
 import java.net.URI;

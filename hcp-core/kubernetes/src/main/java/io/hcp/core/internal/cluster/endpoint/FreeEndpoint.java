@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.endpoint;
 
-import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
@@ -21,6 +20,7 @@ import io.hcp.core.internal.cluster.state.AcceptedSpecs;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.view.ServiceView;
+import io.hcp.core.internal.spec.value.NodePorts;
 import io.hcp.core.internal.spec.value.NodeProxy;
 import io.hcp.konnectivity.TunnelServer;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.hcp.core.internal.cluster.state;
 
-import java.util.function.Consumer;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -11,6 +10,7 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.value.SleepTimes;
 import java.time.Instant;
+import java.util.function.Consumer;
 
 /**
  * Lets work that holds no lease of a tenant ask for a running API. The process that reconciles the tenant wakes it.

@@ -1,15 +1,15 @@
 package io.hcp.core.internal.cluster.adoption;
 
-import io.hcp.api.error.HcpException;
-import io.hcp.testbed.fake.Crashed;
-import io.hcp.testbed.fake.FakeUnderCluster;
 import static io.hcp.testbed.cluster.KamajiWorld.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.testbed.cluster.KamajiWorld;
+import io.hcp.testbed.fake.Crashed;
+import io.hcp.testbed.fake.FakeUnderCluster;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

@@ -250,7 +250,9 @@ class PodsSharedAddressTest extends MaintainedPods {
 
     @Test
     void sharesAddress_portOutsideTheDefaultRangeOfNodePorts_isAWarningInThePlan() {
-        assertThat(hcp.plan(sharing("acme").withNetworkProfile(n -> n.port(6443))).steps().toString())
+        assertThat(hcp.plan(sharing("acme").withNetworkProfile(n -> n.port(6443)))
+                        .steps()
+                        .toString())
                 .contains("port 6443 is also used as the node port, because networkProfile.sharesAddress is set");
     }
 }

@@ -1,12 +1,12 @@
 package io.hcp.core.internal.cluster.hibernation;
 
-import io.hcp.api.error.InvalidSpecException;
-import io.hcp.testbed.cluster.MaintainedPods;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.ControlPlane;
+import io.hcp.api.error.InvalidSpecException;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.testbed.cluster.MaintainedPods;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,8 @@ class PodsHibernatedTokenTest extends MaintainedPods {
 
         assertThat(acme.status().ready()).isTrue();
         assertThat(world.inside().read("acme", secret)).isEmpty();
-        assertThat(hcp.get("acme").orElseThrow().spec().lifecycle().hibernated()).contains(true);
+        assertThat(hcp.get("acme").orElseThrow().spec().lifecycle().hibernated())
+                .contains(true);
     }
 
     @Test
