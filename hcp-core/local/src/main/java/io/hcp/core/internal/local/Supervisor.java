@@ -26,10 +26,11 @@ import org.slf4j.LoggerFactory;
  * must call {@link #tick} about once a second. Thread-safe.
  */
 final class Supervisor {
-    /** The interval between liveness probes. Like {@link #PROBE_FAILURES}, it matches kubeadm's probes. */
-    static final Duration PROBE_PERIOD = Duration.ofSeconds(10);
+    /** The interval between liveness probes, as in pods. The probes cause most of the CPU usage of an idle JVM. */
+    static final Duration PROBE_PERIOD = Duration.ofSeconds(25);
 
-    static final int PROBE_FAILURES = 8;
+    /** A process must fail for 75 s before it is killed. With kubeadm's probes, that takes 70 s. */
+    static final int PROBE_FAILURES = 4;
 
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(60);
     private static final Duration STEADY_AFTER = Duration.ofSeconds(60);
