@@ -1,5 +1,11 @@
 package io.hcp.e2e.cost;
 
+import static io.hcp.e2e.cost.TimedTenant.ANSWERED;
+import static io.hcp.e2e.cost.TimedTenant.LIMIT;
+import static io.hcp.e2e.cost.TimedTenant.NAMESPACE;
+import static io.hcp.e2e.cost.TimedTenant.RETURNED;
+import static io.hcp.e2e.cost.TimedTenant.at;
+import static io.hcp.e2e.cost.TimedTenant.secondsUntil;
 import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -21,14 +27,11 @@ import io.hcp.testbed.local.RealStore;
 import io.hcp.testbed.under.UnderClusterExtension;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -47,22 +50,16 @@ import org.junit.jupiter.api.io.TempDir;
         method =
                 "Compares the time from `apply` to `/readyz` with that of the same binaries as plain processes; medians of nine runs, with an own etcd and in a running shared one")
 class PodsStartE2E {
-    private static final String NAMESPACE = "tenants";
     private static final String NAME = "start";
-    private static final String ADDRESS = "10.203.240.90";
-    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final int RUNS = 9;
     private static final double MOST = Bounds.of("pods-start.max-ratio-without-waits");
     private static final double MOST_WITH_WAITS = Bounds.of("pods-start.max-ratio");
-    private static final String ANSWERED = "client: got /readyz through the load balancer";
-    private static final String RETURNED = "library: awaitReady returned, pods can be created";
-    private static final TenantControlPlane TENANT =
-            TenantPods.small(NAME, ExposureType.LOAD_BALANCER).withNetworkProfile(network -> network.address(ADDRESS));
 
     @RegisterExtension
     static final UnderClusterExtension UNDER = UnderClusterExtension.shared(options -> options.nodes(1));
 
     private final KubernetesClient client = UNDER.cluster().client();
+    private final TimedTenant timed = new TimedTenant(client, NAME, "10.203.240.90");
 
     @BeforeAll
     static void createNamespace() {
@@ -72,7 +69,7 @@ class PodsStartE2E {
     /** The baseline uses the etcd user of a tenant that stays, without pods, and a new key prefix in each run. */
     @Test
     void applyInSharedEtcd_comparedWithPlainProcesses(@TempDir Path files, TestReporter reporter) throws IOException {
-        TenantControlPlane sharing = TENANT.withDataStore(data -> data.name(RealStore.NAME));
+        TenantControlPlane sharing = timed.spec().withDataStore(data -> data.name(RealStore.NAME));
         try (RealStore store = new RealStore(UNDER.cluster().hostAddress(), new NamespaceSecrets(client, NAMESPACE));
                 Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, NAME)) {
             HostedControlPlanes hcp = tenants.hcp();
@@ -95,7 +92,7 @@ class PodsStartE2E {
             List<Map<String, Double>> timelines = new ArrayList<>();
             List<Double> floors = new ArrayList<>();
             for (int i = 0; i < RUNS; i++) {
-                timelines.add(create(hcp, sharing));
+                timelines.add(timed.time(() -> hcp.apply(sharing)));
                 delete(hcp);
                 floors.add(bare.secondsToReady(ofBare, false));
             }
@@ -108,7 +105,7 @@ class PodsStartE2E {
     private static Ratio compare(
             String where, List<Map<String, Double>> timelines, List<Double> floors, TestReporter reporter) {
         CreationTimeline.medians(timelines).forEach(Screen::tell);
-        List<Double> answered = timelines.stream().map(run -> at(run, ANSWERED)).toList();
+        List<Double> answered = secondsUntil(ANSWERED, timelines);
         double slowest = Collections.max(answered);
         tell("the slowest run:");
         CreationTimeline.medians(List.of(timelines.get(answered.indexOf(slowest))))
@@ -137,12 +134,12 @@ class PodsStartE2E {
         try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, NAME)) {
             HostedControlPlanes hcp = tenants.hcp();
             hcp.install();
-            var unusedWarmUp = create(hcp, TENANT);
+            var unusedWarmUp = timed.time(() -> hcp.apply(timed.spec()));
             BarePrograms bare = new BarePrograms(NAME, TenantProcesses.of(NAME), files);
-            ReadyzClient ofBare = readyzClient();
+            ReadyzClient ofBare = timed.readyzClient();
             delete(hcp);
             for (int i = 1; i <= RUNS; i++) {
-                Map<String, Double> timeline = create(hcp, TENANT);
+                Map<String, Double> timeline = timed.time(() -> hcp.apply(timed.spec()));
                 delete(hcp);
                 timelines.add(timeline);
                 inOrder.add(bare.secondsToReady(ofBare, true));
@@ -156,11 +153,11 @@ class PodsStartE2E {
                         atOnce.get(i - 1)));
             }
         }
-        judge(timelines, Ratio.median(inOrder) < Ratio.median(atOnce) ? inOrder : atOnce, reporter);
+        judge(timelines, TimedTenant.faster(inOrder, atOnce), reporter);
     }
 
     private static void judge(List<Map<String, Double>> timelines, List<Double> floors, TestReporter reporter) {
-        List<Double> answered = timelines.stream().map(run -> at(run, ANSWERED)).toList();
+        List<Double> answered = secondsUntil(ANSWERED, timelines);
         List<Double> starting = between(timelines, CreationTimeline.WRITTEN, CreationTimeline.ETCD_STARTED);
         List<Double> routing = between(timelines, CreationTimeline.READY, ANSWERED);
         Ratio whole = compare("with an own etcd", timelines, floors, reporter);
@@ -187,26 +184,6 @@ class PodsStartE2E {
 
     private static List<Double> between(List<Map<String, Double>> timelines, String first, String last) {
         return timelines.stream().map(run -> at(run, last) - at(run, first)).toList();
-    }
-
-    private static double at(Map<String, Double> timeline, String event) {
-        return Objects.requireNonNull(timeline.get(event), event);
-    }
-
-    private Map<String, Double> create(HostedControlPlanes hcp, TenantControlPlane spec) {
-        try (CreationTimeline timeline = new CreationTimeline(client, NAMESPACE, NAME)) {
-            Instant begun = Instant.now();
-            ControlPlane tenant = hcp.apply(spec);
-            readyzClient().awaitReady("https://" + ADDRESS + ":6443");
-            timeline.mark(ANSWERED);
-            tenant.awaitReady(LIMIT);
-            timeline.mark(RETURNED);
-            return timeline.since(begun);
-        }
-    }
-
-    private ReadyzClient readyzClient() {
-        return new ReadyzClient(StoredManifests.awaitAuthority(client, NAMESPACE, NAME));
     }
 
     private void delete(HostedControlPlanes hcp) {

@@ -1,14 +1,16 @@
 package io.hcp.e2e.cost;
 
+import static io.hcp.e2e.cost.TimedTenant.ANSWERED;
+import static io.hcp.e2e.cost.TimedTenant.LIMIT;
+import static io.hcp.e2e.cost.TimedTenant.NAMESPACE;
+import static io.hcp.e2e.cost.TimedTenant.secondsUntil;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.ControlPlane;
-import io.hcp.api.model.ExposureType;
-import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.pods.Screen;
-import io.hcp.e2e.support.pods.TenantPods;
 import io.hcp.e2e.support.pods.Tenants;
 import io.hcp.testbed.bench.Ratio;
 import io.hcp.testbed.cluster.NamespaceSecrets;
@@ -16,13 +18,10 @@ import io.hcp.testbed.local.RealStore;
 import io.hcp.testbed.under.UnderClusterExtension;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -35,19 +34,14 @@ import org.junit.jupiter.api.io.TempDir;
         method =
                 "Compares the time from `wake` to `/readyz` with a restart of the same binaries as plain processes; medians of five runs, with an own etcd and in a running shared one")
 class WakeTimeE2E {
-    private static final String NAMESPACE = "tenants";
     private static final String NAME = "wake";
-    private static final String ADDRESS = "10.203.240.91";
-    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final int RUNS = 5;
-    private static final String ANSWERED = "client: got /readyz through the load balancer";
-    private static final TenantControlPlane TENANT =
-            TenantPods.small(NAME, ExposureType.LOAD_BALANCER).withNetworkProfile(network -> network.address(ADDRESS));
 
     @RegisterExtension
     static final UnderClusterExtension UNDER = UnderClusterExtension.shared(options -> options.nodes(1));
 
     private final KubernetesClient client = UNDER.cluster().client();
+    private final TimedTenant timed = new TimedTenant(client, NAME, "10.203.240.91");
 
     @BeforeAll
     static void createNamespace() {
@@ -58,7 +52,7 @@ class WakeTimeE2E {
     void wake_withItsOwnEtcd(@TempDir Path files, TestReporter reporter) throws IOException {
         try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, NAME)) {
             tenants.hcp().install();
-            tenants.hcp().apply(TENANT).awaitReady(LIMIT);
+            tenants.hcp().apply(timed.spec()).awaitReady(LIMIT);
             compare(
                     "with an own etcd",
                     tenants.hcp(),
@@ -74,7 +68,7 @@ class WakeTimeE2E {
             HostedControlPlanes hcp = tenants.hcp();
             hcp.install();
             hcp.apply(store.describe());
-            ControlPlane tenant = hcp.apply(TENANT.withDataStore(data -> data.name(RealStore.NAME)))
+            ControlPlane tenant = hcp.apply(timed.spec().withDataStore(data -> data.name(RealStore.NAME)))
                     .awaitReady(LIMIT);
             String id = tenant.spec().tenantId().orElseThrow();
             compare("in a shared etcd", hcp, new BarePrograms(NAME, TenantProcesses.sharing(id), files), reporter);
@@ -83,7 +77,7 @@ class WakeTimeE2E {
 
     private void compare(String where, HostedControlPlanes hcp, BarePrograms bare, TestReporter reporter)
             throws IOException {
-        ReadyzClient readyz = new ReadyzClient(StoredManifests.awaitAuthority(client, NAMESPACE, NAME));
+        ReadyzClient readyz = timed.readyzClient();
         double unusedFirstStart = bare.secondsToReady(readyz, false);
         List<Map<String, Double>> timelines = new ArrayList<>();
         List<Double> inOrder = new ArrayList<>();
@@ -92,13 +86,13 @@ class WakeTimeE2E {
             hcp.hibernate(NAME).operation().orElseThrow().await(LIMIT);
             inOrder.add(bare.secondsToRestart(readyz, true));
             atOnce.add(bare.secondsToRestart(readyz, false));
-            timelines.add(wake(hcp, readyz));
+            timelines.add(timed.time(() -> hcp.wake(NAME)));
         }
         hcp.delete(NAME).await(LIMIT);
 
         CreationTimeline.medians(timelines).forEach(Screen::tell);
         List<Double> answered = secondsUntil(ANSWERED, timelines);
-        List<Double> floors = Ratio.median(inOrder) < Ratio.median(atOnce) ? inOrder : atOnce;
+        List<Double> floors = TimedTenant.faster(inOrder, atOnce);
         double ratio = new Ratio(answered, floors).ofMedians();
         Figure.publish(
                 reporter,
@@ -112,22 +106,5 @@ class WakeTimeE2E {
                         Ratio.median(secondsUntil(CreationTimeline.DEPLOYMENT_WRITTEN, timelines)),
                         Ratio.median(secondsUntil(CreationTimeline.API_SERVER_STARTED, timelines))));
         Figure.goalAtMost(reporter, "wake-time.goal-ratio", ratio);
-    }
-
-    private static List<Double> secondsUntil(String event, List<Map<String, Double>> timelines) {
-        return timelines.stream()
-                .map(run -> Objects.requireNonNull(run.get(event), event))
-                .toList();
-    }
-
-    private Map<String, Double> wake(HostedControlPlanes hcp, ReadyzClient readyz) {
-        try (CreationTimeline timeline = new CreationTimeline(client, NAMESPACE, NAME)) {
-            Instant begun = Instant.now();
-            ControlPlane tenant = hcp.wake(NAME);
-            readyz.awaitReady("https://" + ADDRESS + ":6443");
-            timeline.mark(ANSWERED);
-            tenant.awaitReady(LIMIT);
-            return timeline.since(begun);
-        }
     }
 }
