@@ -327,4 +327,13 @@ class FoundDefectsTest {
                                 "9403,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,SUSPEND:241:0,KUBECTL_SCHEDULE:7190:60000,SET_CLOCK:3251:20000,DATA_STORE_FROM_BACKUP:8573:0,RESTORE:1254:1000,DATA_STORE_FROM_BACKUP:8526:0,RESTORE:8145:20000,APPLY:6361:8000,FAULT:5272:60000,FAULT:1117:300,READ:4738:0"))
                 .contains("remedy: restore a snapshot");
     }
+
+    @Test
+    @Tag("remedy")
+    void strandedMember_whileAnotherClaimIsDeleted_isReplacedByHand() {
+        assertThat(
+                        run(
+                                "3008505,THREE_MEMBERS,DELETE,NODE_FAULT:8548:8000,NODE_FAULT:9985:3000,KUBECTL_DELETE_CLAIM:1535:3000"))
+                .contains("remedy: replace a stranded member");
+    }
 }

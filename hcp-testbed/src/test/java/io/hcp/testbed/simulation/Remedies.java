@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /** Follows the remedies in the status of a tenant that does not become ready. */
 record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles snapshots) {
     private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-[-a-z0-9]+)");
+    private static final Pattern STRANDED_CLAIM = Pattern.compile("will not return[^)]*pvc/(data-[-a-z0-9]+)");
     private static final Pattern LAST_SNAPSHOT =
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the tenant's final snapshot.* delete the TenantSnapshot");
     private static final Pattern FAILED_OPERATION =
@@ -140,6 +141,12 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
         if (empty.find() && !hasData(empty.group(1))) {
             administrator.deleteWithPod(empty.group(1));
             return Optional.of("delete an empty claim");
+        }
+        // The operator must replace a stranded member by itself, unless the claim of another one is being deleted.
+        Matcher stranded = STRANDED_CLAIM.matcher(problem);
+        if (stranded.find() && !deletedClaimsWithData().isEmpty()) {
+            administrator.deleteWithPod(stranded.group(1));
+            return Optional.of("replace a stranded member");
         }
 
         return Optional.empty();

@@ -124,7 +124,7 @@ public final class Diagnosis {
                 return found;
             }
         }
-        return unscheduled(pod);
+        return unscheduled(pod, quorum);
     }
 
     private static Optional<Finding> waiting(PodView pod, ContainerStatusView container) {
@@ -169,14 +169,14 @@ public final class Diagnosis {
                 "check its log: kubectl logs " + pod.name() + " -c " + name + " --previous" + ifEmpty(pod, quorum)));
     }
 
-    private static Optional<Finding> unscheduled(PodView pod) {
+    private static Optional<Finding> unscheduled(PodView pod, boolean quorum) {
+        String ifStranded = pod.isMember() && quorum ? replacement("the node of its volume will not return", pod) : "";
         return pod.whyUnschedulable()
-                .map(
-                        message -> new Finding(
-                                NOT_SCHEDULED,
-                                "pod %s cannot be scheduled: %s"
-                                        .formatted(pod.name(), message.replaceFirst("\\.$", "")),
-                                "add nodes or free up capacity, or correct the resources, nodeSelector, affinity or tolerations in the spec"));
+                .map(message -> new Finding(
+                        NOT_SCHEDULED,
+                        "pod %s cannot be scheduled: %s".formatted(pod.name(), message.replaceFirst("\\.$", "")),
+                        "add nodes or free up capacity, or correct the resources, nodeSelector, affinity or tolerations in the spec"
+                                + ifStranded));
     }
 
     /**
@@ -188,11 +188,13 @@ public final class Diagnosis {
         if (!pod.isMember()) {
             return "";
         }
-        TenantNames names = new TenantNames(pod.object().namespace(), pod.tenant());
-        return quorum
-                ? " (if its volume has lost its data, replace the member, which then copies the data from the others: kubectl delete --wait=false pvc/%s pod/%s)"
-                        .formatted(names.claim(pod.name()), pod.name())
-                : ifVolumesAreLost(names.tenant());
+        return quorum ? replacement("its volume has lost its data", pod) : ifVolumesAreLost(pod.tenant());
+    }
+
+    private static String replacement(String condition, PodView member) {
+        TenantNames names = new TenantNames(member.object().namespace(), member.tenant());
+        return " (if %s, replace the member, which then copies the data from the others: kubectl delete --wait=false pvc/%s pod/%s)"
+                .formatted(condition, names.claim(member.name()), member.name());
     }
 
     /** Returns the advice to append to a remedy when etcd has no quorum. */
