@@ -336,4 +336,12 @@ class FoundDefectsTest {
                                 "3008505,THREE_MEMBERS,DELETE,NODE_FAULT:8548:8000,NODE_FAULT:9985:3000,KUBECTL_DELETE_CLAIM:1535:3000"))
                 .contains("remedy: replace a stranded member");
     }
+
+    @Test
+    void onlyMember_thatLostItsVolume_isNamedInsteadOfTheReplicas() {
+        assertThat(
+                        run(
+                                "3008808,ONE_MEMBER,RETAIN,KUBECTL_DELETE_TENANT:6124:60000,OLDER_OBJECT:8211:60000,KUBECTL_DELETE_CLAIM:3991:0,OLDER_OBJECT:871:60000"))
+                .contains("no remedy: all volumes lost without a snapshot");
+    }
 }

@@ -52,7 +52,7 @@ public final class Diagnosis {
                 .or(() -> etcd.flatMap(set -> refusedMember(pods, set, events)))
                 .or(() -> withCause(pods, quorum))
                 .or(() -> workload.flatMap(Diagnosis::refusedReplica))
-                .or(() -> waiting(pods).findFirst().map(pod -> notReady(pod, quorum)))
+                .or(() -> firstWaiting(pods, quorum).map(pod -> notReady(pod, quorum)))
                 .or(() -> workload.isEmpty() ? GONE : Optional.empty());
         return served ? found : found.map(Finding::asOutage);
     }
@@ -69,6 +69,14 @@ public final class Diagnosis {
 
     private static Stream<PodView> waiting(List<PodView> pods) {
         return pods.stream().filter(pod -> !pod.isReady() && pod.isActive());
+    }
+
+    /** Without a quorum, the replicas wait for an etcd member, so that member is the cause. */
+    private static Optional<PodView> firstWaiting(List<PodView> pods, boolean quorum) {
+        return waiting(pods)
+                .filter(pod -> pod.isMember() && !quorum)
+                .findFirst()
+                .or(() -> waiting(pods).findFirst());
     }
 
     /**
