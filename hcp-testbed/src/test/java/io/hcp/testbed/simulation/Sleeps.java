@@ -43,10 +43,15 @@ record Sleeps(Administrator administrator, Platform platform, Model model) {
                 lifecycle -> lifecycle.withHibernated(Optional.empty()).withAwakeHours(Optional.empty()));
     }
 
-    /** Asks a converged tenant to sleep. Returns false if its data is lost, or an unconfirmed move would keep it awake. */
+    /**
+     * Asks a converged tenant to sleep. Returns false if its data is lost, or if an unconfirmed move or a deleted claim
+     * must keep it awake.
+     */
     boolean requestLast() {
         boolean canSleep = model.tenant().filter(Simulation::isReady).isPresent()
-                && platform.tenant().dataStore().moveFrom().isEmpty();
+                && platform.tenant().dataStore().moveFrom().isEmpty()
+                && administrator.all(Kind.VOLUME_CLAIM).stream()
+                        .noneMatch(claim -> claim.isDeleting() && claim.name().contains(Platform.NAME));
         if (canSleep) {
             platform.changeLifecycle(lifecycle -> lifecycle.withHibernated(true));
             administrator.apply(platform.tenant());
