@@ -4,6 +4,7 @@ import static io.hcp.testbed.simulation.Actions.NOTHING;
 import static io.hcp.testbed.simulation.Platform.NAME;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.core.internal.cluster.adoption.KamajiTenant;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -84,6 +85,15 @@ final class Commands {
             administrator.apply(model.hasKamaji() ? platform.ofKamaji() : platform.tenant());
         }
         world.destroy(Kind.TENANT + " " + COPY, DeletionPropagation.FOREGROUND);
+    }
+
+    /** Returns whether a restore has taken back the version that Git asks for, so that GitOps must apply it again. */
+    boolean isBehindGit() {
+        return model.tenant()
+                .flatMap(tenant -> tenant.text("spec", "kubernetes", "version"))
+                .map(KubernetesVersion::parse)
+                .filter(live -> live.compareTo(platform.tenant().kubernetesVersion()) < 0)
+                .isPresent();
     }
 
     String apply(Random choice) {

@@ -231,7 +231,10 @@ public final class Simulation {
             }
             boolean synced = !model.hasKamaji();
             pass(BETWEEN_REMEDIES, model);
-            if (synced && unfinished(model).isEmpty() && processes.stream().noneMatch(SimulatedProcess::isStale)) {
+            if (synced
+                    && !actions.commands().isBehindGit()
+                    && unfinished(model).isEmpty()
+                    && processes.stream().noneMatch(SimulatedProcess::isStale)) {
                 return;
             }
             if (model.tenant().filter(remedies::isBeyondRepair).isPresent()) {
