@@ -344,4 +344,12 @@ class FoundDefectsTest {
                                 "3008808,ONE_MEMBER,RETAIN,KUBECTL_DELETE_TENANT:6124:60000,OLDER_OBJECT:8211:60000,KUBECTL_DELETE_CLAIM:3991:0,OLDER_OBJECT:871:60000"))
                 .contains("no remedy: all volumes lost without a snapshot");
     }
+
+    @Test
+    void restore_ofARetainedTenantThatAsksForAMoveAndANewerVersion_usesItsOwnEtcd() {
+        assertThat(
+                        run(
+                                "3009469,ONE_MEMBER,RETAIN,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_APPLY:6362:3000,KUBECTL_DELETE_CLAIM:8370:300,TENANT_FROM_BACKUP:7126:1000,KUBECTL_FLEET:1009:0,DELETE_BY_PLAN:3779:3000,MOVE:7526:300"))
+                .contains("remedy: retain instead", "remedy: restore a snapshot");
+    }
 }

@@ -132,12 +132,16 @@ public record RestoreSteps(
                         context.lease(),
                         object -> UpgradeState.withSnapshotRollback(object, left, former.kubernetesVersion()));
             }
-            resource.editRecord(
-                    context.lease(),
-                    tenant -> tenant.withSpec(former)
-                            .asServed()
-                            .withSpec(tenant.spec())
-                            .asRestoring(restoration.head().id()));
+            resource.edit(context.lease(), object -> {
+                // The state of a retained tenant, and the location of its data, are still on the CA's Secret.
+                TenantRecord stored = new TenantResource(object).record(cache.caSecret());
+                return TenantResource.with(
+                        object,
+                        stored.withSpec(former)
+                                .asServed()
+                                .withSpec(stored.spec())
+                                .asRestoring(restoration.head().id()));
+            });
             data.records().change(context.lease(), record -> record.withVersion(former.kubernetesVersion()));
             journal.writeNow();
         }
