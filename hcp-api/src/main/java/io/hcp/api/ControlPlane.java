@@ -184,7 +184,10 @@ public interface ControlPlane {
 
     /**
      * Revokes a join token. Nodes that have already joined stay in the cluster. Does nothing if the token no longer
-     * exists. On the Kubernetes backend, first wakes a hibernated tenant for some minutes, and blocks until it is ready.
+     * exists.
+     *
+     * <p>On the Kubernetes backend, first wakes a hibernated tenant: it reconciles the tenant, even a paused one, and
+     * blocks for up to 15 minutes. The operator or {@code maintain()} hibernates it again some minutes later.
      *
      * @param id the token's {@link JoinToken#id}
      * @throws InvalidSpecException if {@code id} is not a well-formed token ID

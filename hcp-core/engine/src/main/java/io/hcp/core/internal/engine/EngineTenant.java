@@ -210,7 +210,7 @@ public interface EngineTenant extends TenantBackend {
     /**
      * Asks that a tenant which should hibernate be awake for some minutes, if the backend supports that.
      *
-     * @return whether the tenant must be reconciled before its API responds
+     * @return whether it has asked; the next reconcile then wakes the tenant
      */
     default boolean requestWake() {
         return false;

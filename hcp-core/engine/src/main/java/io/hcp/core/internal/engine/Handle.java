@@ -7,6 +7,7 @@ import io.hcp.api.JoinToken;
 import io.hcp.api.Operation;
 import io.hcp.api.TenantCertificate;
 import io.hcp.api.TenantSnapshot;
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.KubeconfigRequest;
 import io.hcp.api.model.TenantControlPlane;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
 /** The {@link ControlPlane} that users get for one tenant. */
 record Handle(Engine engine, TenantControlPlane spec, Optional<Operation> operation) implements ControlPlane {
     private static final Set<String> BUILT_IN_CONDITIONS = Set.of(Condition.READY, Condition.RECONCILED);
+    private static final Set<ErrorKind> API_DOWN = Set.of(ErrorKind.BLOCKED, ErrorKind.TENANT_API);
     private static final Duration WAKE_LIMIT = Duration.ofMinutes(15);
 
     @Override
@@ -128,11 +130,27 @@ record Handle(Engine engine, TenantControlPlane spec, Optional<Operation> operat
 
     @Override
     public void revokeJoinToken(String id) {
-        TenantObject revoked = BootstrapToken.revoked(id);
-        if (tenant().requestWake()) {
-            engine.reconcileAnew(spec.name()).await(WAKE_LIMIT);
+        List<TenantObject> revoked = List.of(BootstrapToken.revoked(id));
+        try {
+            tenant().write(revoked);
+        } catch (HcpException e) {
+            if (!API_DOWN.contains(e.kind()) || !tenant().requestWake()) {
+                throw e;
+            }
+            awaitWake();
+            tenant().write(revoked);
         }
-        tenant().write(List.of(revoked));
+    }
+
+    private void awaitWake() {
+        try {
+            engine.reconcile(spec.name()).await(WAKE_LIMIT);
+        } catch (HcpException e) {
+            if (e.kind() != ErrorKind.LOCKED && e.kind() != ErrorKind.CANCELLED) {
+                throw e;
+            }
+            tenant().awaitReady(WAKE_LIMIT); // Another operation has the tenant, and wakes it.
+        }
     }
 
     @Override

@@ -255,7 +255,8 @@ final class ClusterTenant implements EngineTenant {
     public boolean requestWake() {
         ClusterObjects objects = base.cluster.objects();
         return new WakeRequest(objects, objects::replaceAsUser)
-                .send(base.names.tenant(), base.cluster.serverTime(base.time.instant()));
+                .annotate(base.names.tenant(), base.cluster.serverTime(base.time.instant()))
+                .isPresent();
     }
 
     @Override

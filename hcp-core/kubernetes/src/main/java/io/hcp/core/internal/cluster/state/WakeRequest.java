@@ -10,6 +10,7 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.value.SleepTimes;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -18,7 +19,7 @@ import java.util.function.Consumer;
  * @param write replaces the tenant's custom resource
  */
 public record WakeRequest(ClusterObjects objects, Consumer<ClusterObject> write) {
-    /** Creates a request that is written under the lease of that work. */
+    /** Creates a request that is written under the caller's lease. */
     public WakeRequest(ClusterObjects objects, Lease lease) {
         this(objects, tenant -> objects.replace(lease, tenant));
     }
@@ -26,17 +27,22 @@ public record WakeRequest(ClusterObjects objects, Consumer<ClusterObject> write)
     /** Wakes the tenant, or keeps it from falling asleep. Returns whether the caller must wait for its API. */
     @CanIgnoreReturnValue
     public boolean send(String tenant, Instant now) {
-        return ConflictRetry.run(() -> objects.get(Kind.TENANT, tenant)
-                .filter(object -> !object.isDeleting() && needsRequest(object, now))
-                .map(object -> {
-                    ClusterObject kept = HibernationState.keptAwake(object, now);
-                    if (!kept.equals(object)) {
-                        write.accept(kept);
-                    }
-                    return HibernationState.isAsleep(object)
-                            || new StatusView(object).phase().equals("Progressing");
-                })
-                .orElse(false));
+        return annotate(tenant, now)
+                .filter(object -> HibernationState.isAsleep(object)
+                        || new StatusView(object).phase().equals("Progressing"))
+                .isPresent();
+    }
+
+    /** Like {@link #send}. Returns the custom resource, or empty if the tenant neither hibernates nor should. */
+    public Optional<ClusterObject> annotate(String tenant, Instant now) {
+        return ConflictRetry.run(() -> {
+            Optional<ClusterObject> found = objects.get(Kind.TENANT, tenant)
+                    .filter(object -> !object.isDeleting() && needsRequest(object, now));
+            found.map(object -> HibernationState.keptAwake(object, now))
+                    .filter(kept -> !kept.equals(found.get()))
+                    .ifPresent(write);
+            return found;
+        });
     }
 
     private static boolean needsRequest(ClusterObject tenant, Instant now) {

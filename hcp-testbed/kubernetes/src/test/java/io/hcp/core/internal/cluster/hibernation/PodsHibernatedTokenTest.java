@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.ControlPlane;
+import io.hcp.api.error.HcpException;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.testbed.cluster.MaintainedPods;
@@ -40,5 +41,28 @@ class PodsHibernatedTokenTest extends MaintainedPods {
 
         assertThat(hcp.plan("acme").steps()).isEmpty();
         assertThat(acme.status().hibernated()).isTrue();
+    }
+
+    @Test
+    void revokeJoinToken_afterAFailedWake_wakesTheTenant() {
+        world.breakPods(pod -> true);
+        assertThatThrownBy(() -> acme.revokeJoinToken(id)).isInstanceOf(HcpException.class);
+        world.breakPods(pod -> false);
+        world.destroy("Deployment acme");
+
+        acme.revokeJoinToken(id);
+
+        assertThat(world.inside().read("acme", secret)).isEmpty();
+    }
+
+    @Test
+    void revokeJoinToken_whileBrieflyAwake_startsNoOperation() {
+        acme.revokeJoinToken("abcdef");
+        var wake = acme.lastOperation();
+
+        acme.revokeJoinToken(id);
+
+        assertThat(world.inside().read("acme", secret)).isEmpty();
+        assertThat(acme.lastOperation()).isEqualTo(wake);
     }
 }
