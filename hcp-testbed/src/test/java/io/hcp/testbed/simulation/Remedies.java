@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Follows the remedies in the status of a tenant that does not become ready. */
 record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles snapshots) {
-    private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-[-a-z0-9]+)");
+    private static final Pattern EMPTY_CLAIM = Pattern.compile("(?<!will not return[^)]{0,200})pvc/(data-[-a-z0-9]+)");
     private static final Pattern STRANDED_CLAIM = Pattern.compile("will not return[^)]*pvc/(data-[-a-z0-9]+)");
     private static final Pattern LAST_SNAPSHOT =
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the tenant's final snapshot.* delete the TenantSnapshot");

@@ -178,7 +178,9 @@ public final class Diagnosis {
     }
 
     private static Optional<Finding> unscheduled(PodView pod, boolean quorum) {
-        String ifStranded = pod.isMember() && quorum ? replacement("the node of its volume will not return", pod) : "";
+        String ifStranded = pod.isMember() && quorum
+                ? replacement("the node of its volume will not return and you have a recent snapshot", pod)
+                : "";
         return pod.whyUnschedulable()
                 .map(message -> new Finding(
                         NOT_SCHEDULED,
