@@ -87,7 +87,7 @@ final class Commands {
         world.destroy(Kind.TENANT + " " + COPY, DeletionPropagation.FOREGROUND);
     }
 
-    /** Returns whether a restore has taken back the version that Git asks for, so that GitOps must apply it again. */
+    /** Returns whether a restore has rolled back the version that Git asks for, so that GitOps must apply it again. */
     boolean isBehindGit() {
         return model.tenant()
                 .flatMap(tenant -> tenant.text("spec", "kubernetes", "version"))

@@ -29,7 +29,7 @@ final class Supervisor {
     /** The interval between liveness probes, as in pods. The probes cause most of the CPU usage of an idle JVM. */
     static final Duration PROBE_PERIOD = Duration.ofSeconds(25);
 
-    /** A process must fail for 75 s before it is killed. With kubeadm's probes, that takes 70 s. */
+    /** The failures in a row after which a process is killed. They span at least 75 s, and those of kubeadm 70 s. */
     static final int PROBE_FAILURES = 4;
 
     private static final Duration LONGEST_DELAY = Duration.ofSeconds(60);

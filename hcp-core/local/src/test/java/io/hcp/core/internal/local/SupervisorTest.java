@@ -108,7 +108,7 @@ class SupervisorTest {
     }
 
     @Test
-    void tick_eightFailedProbes_killTheProcess() {
+    void tick_fourFailedProbes_killTheProcess() {
         RunningProcess silent = processes.sleep();
         supervisor.watch(ETCD, silent);
         answers = false;

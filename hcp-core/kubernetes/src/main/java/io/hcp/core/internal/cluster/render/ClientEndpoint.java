@@ -71,12 +71,12 @@ public record ClientEndpoint(TenantControlPlane tenant) {
      */
     public Optional<String> sharedPort() {
         NetworkProfile network = tenant.networkProfile();
-        boolean isOfNodes = network.exposure().equals(Optional.of(ExposureType.NODE_PORT))
+        boolean usesPortAsNodePort = network.exposure().equals(Optional.of(ExposureType.NODE_PORT))
                 && network.nodePort().isEmpty();
         String cause =
                 network.sharesAddress() ? "networkProfile.sharesAddress is set" : "networkProfile.nodePort is unset";
         return network.port()
-                .filter(port -> (isOfNodes || network.sharesAddress()) && !NodePorts.isInDefaultRange(port))
+                .filter(port -> (usesPortAsNodePort || network.sharesAddress()) && !NodePorts.isInDefaultRange(port))
                 .map(port -> "port %s is also used as the node port, because %s".formatted(port, cause));
     }
 
