@@ -119,8 +119,7 @@ final class FakeUnderPods implements Pods {
                 .map(found -> ApiServerInPod.trusts(world, found, authorities)
                         ? answer(found, authorities).send(method, path, body, headers)
                         : new HttpAnswer(401, "Unauthorized"))
-                .orElseThrow(() -> new HcpException(
-                        ErrorKind.TENANT_API, "pod " + pod + " cannot be reached", "check that the pod is running")));
+                .orElseThrow(() -> unreachable(pod)));
     }
 
     private TenantConnection answer(ClusterObject pod, TenantPki authorities) {
@@ -143,11 +142,15 @@ final class FakeUnderPods implements Pods {
     }
 
     private void storeObject(String pod, TenantObject object) {
+        ClusterObject found = cluster.world().get(Kind.POD, pod).orElseThrow(() -> unreachable(pod));
         cluster.world().note(object.path(), object.json());
-        cluster.world()
-                .get(Kind.POD, pod)
-                .flatMap(found -> found.label("hcp.io/tenant"))
+        found.label("hcp.io/tenant")
                 .ifPresent(tenant -> cluster.world().inside().write(tenant, object));
+    }
+
+    private static HcpException unreachable(String pod) {
+        return new HcpException(
+                ErrorKind.TENANT_API, "pod " + pod + " cannot be reached", "check that the pod is running");
     }
 
     @Override

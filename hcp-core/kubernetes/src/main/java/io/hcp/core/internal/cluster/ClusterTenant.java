@@ -262,9 +262,7 @@ final class ClusterTenant implements EngineTenant {
     @Override
     public void write(List<TenantObject> objects) {
         base.resource.require();
-        base.cluster
-                .pods()
-                .writeWithoutLease(base.apiServers.knownReadyPod(), base.certificates.authorities(), objects);
+        base.cluster.pods().writeWithoutLease(base.apiServers.readyPod(), base.certificates.authorities(), objects);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.InsideTenants;
 import io.hcp.testbed.fake.UnderWorld;
@@ -223,6 +224,20 @@ class PodsAddonsTest {
                         .toString())
                 .isNotEqualTo(pods);
         assertThat(hcp.plan("acme").isEmpty()).isTrue();
+    }
+
+    @Test
+    void joinToken_afterThePodsWereReplaced_usesANewPod() {
+        ControlPlane made = hcp.apply(PLAIN).awaitReady(LIMIT);
+        world.objects().values().stream()
+                .filter(object -> object.kind().equals(Kind.POD) && new PodView(object).isReplica())
+                .forEach(pod -> world.destroy(pod.id()));
+        world.open().pass(Duration.ofMinutes(2));
+
+        JoinToken token = made.joinToken(Duration.ofHours(1));
+
+        assertThat(read("/api/v1" + SYSTEM + "secrets/bootstrap-token-" + token.id()))
+                .isPresent();
     }
 
     @Test
