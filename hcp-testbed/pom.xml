@@ -123,9 +123,9 @@
           <argLine>@{argLine} ${test.jvm.arguments}</argLine>
           <!-- Much of the time a test waits for a program to start. -->
           <forkCount>4</forkCount>
-          <!-- Data directories do not know the ports of each other's stopped components. -->
+          <!-- Data directories do not know each other's ports. Those of the stored tenants are above 20000. -->
           <environmentVariables>
-            <HCP_PORT_RANGE>2${surefire.forkNumber}000-2${surefire.forkNumber}999</HCP_PORT_RANGE>
+            <HCP_PORT_RANGE>1${surefire.forkNumber}000-1${surefire.forkNumber}999</HCP_PORT_RANGE>
           </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>

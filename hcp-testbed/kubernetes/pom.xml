@@ -79,7 +79,7 @@
           <forkCount>4</forkCount>
           <!-- Data directories do not know the ports of each other's stopped components. -->
           <environmentVariables>
-            <HCP_PORT_RANGE>2${surefire.forkNumber}000-2${surefire.forkNumber}999</HCP_PORT_RANGE>
+            <HCP_PORT_RANGE>1${surefire.forkNumber}000-1${surefire.forkNumber}999</HCP_PORT_RANGE>
           </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
