@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "912b0cf1"
-inputs: "153bde84c6f49084"
-date: "2026-12-26"
+commit: "7bbbfee3"
+inputs: "7ac81b2b2c94cf6e"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 22
+seconds: 19
 figures:
-- "1.36.3: 396 fields of 27 objects, 44 differ as listed"
+- "with kubeadm 1.36.3, 396 fields of 27 objects were compared; all 44 differences\
+  \ are in the expected list"
 problems: []

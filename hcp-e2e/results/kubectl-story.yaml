@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "2d1ec183"
-inputs: "f77352e15a6b945a"
-date: "2026-12-30"
+commit: "7bbbfee3"
+inputs: "d7566693aaf8b531"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 102
+seconds: 100
 figures:
 - "7 manifest changes were reconciled automatically; status and events matched the\
   \ golden file, and no event was duplicated"

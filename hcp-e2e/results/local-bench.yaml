@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "59064b9e"
-inputs: "096cfcbfa824e240"
+commit: "7bbbfee3"
+inputs: "78e3dbae682cccf6"
 date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 195
+seconds: 193
 figures:
-- "with idle tenants, the JVM used 0.57 % of a core"
-- "starting a tenant took 1.07 times as long as a script that starts the same binaries"
-- "creating P-256 certificates took 0.012 times as long as kubeadm with RSA keys"
+- "with idle tenants, the JVM used 0.30 % of a core"
+- "starting a tenant took 0.92 times as long as a script that starts the same binaries"
+- "creating P-256 certificates took 0.008 times as long as kubeadm with RSA keys"
 problems: []

@@ -1,10 +1,12 @@
 ---
-outcome: "PASSED"
-commit: "912b0cf1"
-inputs: "b14d2f74b86802f5"
-date: "2026-12-26"
+outcome: "FAILED"
+commit: "7bbbfee3"
+inputs: "79614f674929f82f"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 14
-figures:
-- "ready as uid 65534, nothing left"
-problems: []
+seconds: 9
+figures: []
+problems:
+- "Failed: `tenant_ofAnUnprivilegedUser_runs`: Expecting empty but was: [\"26267 etcd\"\
+  , \"26280 kube-apiserver\", \"26355 kube-scheduler\", \"26356 kube-controller-manager\"\
+  ]"

@@ -1,15 +1,15 @@
 ---
 outcome: "PASSED"
-commit: "55112e7b"
-inputs: "c06ff94216f5d89e"
-date: "2026-12-26"
+commit: "7bbbfee3"
+inputs: "70f0cf3601f2a9a9"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 486
+seconds: 378
 figures:
-- "large ready after 38.3 s, 43 requests for 23 objects are 1.87 per object, 20 watches,\
-  \ Leases and Events beside them"
-- "node-port ready after 15.8 s, 35 requests for 20 objects are 1.75 per object, 11\
-  \ watches, Leases and Events beside them"
-- "cluster-ip ready after 12.9 s, 33 requests for 20 objects are 1.65 per object,\
-  \ 10 watches, Leases and Events beside them"
+- "tenant `large` was ready after 29.0 s and took 44 requests for 23 objects (1.91\
+  \ per object), plus 16 for watches, Leases and Events"
+- "tenant `node-port` was ready after 13.3 s and took 35 requests for 21 objects (1.67\
+  \ per object), plus 10 for watches, Leases and Events"
+- "tenant `cluster-ip` was ready after 13.5 s and took 34 requests for 21 objects\
+  \ (1.62 per object), plus 10 for watches, Leases and Events"
 problems: []

@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "a23dd7f9"
-inputs: "70e623335086ac06"
-date: "2026-12-29"
+commit: "7bbbfee3"
+inputs: "7256b3e9fd18cde4"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 32
+seconds: 29
 figures:
-- "3 tenants on an etcd with 3 members served again 5.1 s after the restore began,\
+- "3 tenants on an etcd with 3 members served again 5.2 s after the restore began,\
   \ each with its 200 objects; earlier watches got 410 Gone, which makes clients list\
   \ again"
 problems: []
