@@ -1,6 +1,7 @@
 package io.hcp.e2e.embedding;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
@@ -59,7 +60,10 @@ class UnprivilegedE2E {
                     + result.output().trim());
             assertThat(result.exitCode()).as(result.output()).isZero();
             assertThat(result.output()).contains("done");
-            assertThat(LocalTestbed.processes(home)).isEmpty();
+            // The cleanup of an ephemeral tenant starts when its JVM has exited.
+            await().atMost(LocalTestbed.SOON)
+                    .untilAsserted(
+                            () -> assertThat(LocalTestbed.processes(home)).isEmpty());
             Figure.publish(reporter, "a tenant became ready as uid " + NOBODY + ", and left no process behind");
         } finally {
             run(List.of("rm", "-rf", home.toString()));
