@@ -75,6 +75,7 @@ class CrashStepsE2E {
     void everyStepClass(TestReporter reporter) throws Exception {
         create();
         change();
+        hibernate();
         removeAndBringBack();
         finallyRemove();
         long classes = points.stream().map(CrashStepsE2E::stepClass).distinct().count();
@@ -120,6 +121,11 @@ class CrashStepsE2E {
         TenantControlPlane louder = louder("4");
         kill("done await readiness", louder);
         finish(louder);
+    }
+
+    private void hibernate() throws Exception {
+        killBothWays(louder("4").withLifecycle(l -> l.hibernated(true)), "hibernate");
+        finish(louder("4").withLifecycle(l -> l.hibernated(false)));
     }
 
     private void removeAndBringBack() throws Exception {
