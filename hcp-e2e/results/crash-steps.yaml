@@ -1,10 +1,11 @@
 ---
-outcome: "FAILED"
-commit: "7bbbfee3"
-inputs: "0c8db4e404b0a08c"
+outcome: "PASSED"
+commit: "26aafabc"
+inputs: "576949098e13d7f9"
 date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 76
-figures: []
-problems:
-- "Failed: `everyStepClass`: expected: 14L but was: 13L"
+seconds: 86
+figures:
+- "14 kinds of step were interrupted by 28 kills; the next JVM always resumed with\
+  \ the same CA and data, and no process was orphaned"
+problems: []

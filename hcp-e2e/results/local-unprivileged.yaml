@@ -1,12 +1,10 @@
 ---
-outcome: "FAILED"
-commit: "7bbbfee3"
-inputs: "79614f674929f82f"
+outcome: "PASSED"
+commit: "26aafabc"
+inputs: "10dff3a2c6524757"
 date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 9
-figures: []
-problems:
-- "Failed: `tenant_ofAnUnprivilegedUser_runs`: Expecting empty but was: [\"26267 etcd\"\
-  , \"26280 kube-apiserver\", \"26355 kube-scheduler\", \"26356 kube-controller-manager\"\
-  ]"
+seconds: 8
+figures:
+- "a tenant became ready as uid 65534, and left no process behind"
+problems: []
