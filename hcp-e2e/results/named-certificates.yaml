@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "954b7627"
-inputs: "d79e17c90e033a47"
-date: "2026-12-26"
+commit: "855bc384"
+inputs: "57a09fc54fb77471"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 93
+seconds: 96
 figures:
-- "shown for its name alone, also after it was renewed"
+- "the certificate was served only for its host name, and its replacement was served\
+  \ after the Secret changed"
 problems: []

@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "ceb9bedd"
-inputs: "44e93df97c69a30d"
-date: "2026-12-30"
+commit: "855bc384"
+inputs: "f55561a104e39dc8"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 94
+seconds: 57
 figures:
 - "the API server ran on the chosen node and read a file from an init container; a\
   \ node joined with `maxPods` 77; the plan showed no drift; removing the additions\
