@@ -20,10 +20,12 @@ public final class DataStoreAuthority {
 
     private final CertificateAuthority signer;
     private final String tenantId;
+    private final boolean keepsFormerCertificate;
 
-    private DataStoreAuthority(CertificateAuthority signer, String tenantId) {
+    private DataStoreAuthority(CertificateAuthority signer, String tenantId, boolean keepsFormerCertificate) {
         this.signer = signer;
         this.tenantId = tenantId;
+        this.keepsFormerCertificate = keepsFormerCertificate;
     }
 
     /**
@@ -32,7 +34,16 @@ public final class DataStoreAuthority {
      * @param tenantId the common name of all issued certificates, which the datastore takes as the user name
      */
     public static DataStoreAuthority lend(ProvidedAuthority signer, String tenantId) {
-        return new DataStoreAuthority(signer.authority(), tenantId);
+        return new DataStoreAuthority(signer.authority(), tenantId, false);
+    }
+
+    /**
+     * Returns a view for a tenant that logs in with a password, so that the datastore need not trust this CA. A client
+     * certificate of the tenant from another CA then counts as up to date. Replicas that have not yet switched to the
+     * password read that certificate for each new connection, and would lose their access if it were replaced.
+     */
+    public DataStoreAuthority forPasswordLogin() {
+        return new DataStoreAuthority(signer, tenantId, true);
     }
 
     /** Issues a client certificate with a new key, for connecting to the datastore as the tenant. */
@@ -70,8 +81,9 @@ public final class DataStoreAuthority {
         return signer.issue(CertificateTemplate.client(tenantId, validity), algorithm, clock);
     }
 
-    boolean signed(X509Certificate certificate) {
-        return signer.signed(certificate);
+    /** Returns whether a stored client certificate may be kept, as far as its issuer is concerned. */
+    boolean accepts(X509Certificate certificate) {
+        return keepsFormerCertificate || signer.signed(certificate);
     }
 
     /** Returns the CA and the tenant id, but never the key. */

@@ -315,7 +315,7 @@ public final class TenantPki {
      */
     Optional<Integer> issuer(Authority authority, X509Certificate leaf) {
         if (isLent(authority)) {
-            return dataStore.filter(lent -> lent.signed(leaf)).map(lent -> LENT);
+            return dataStore.filter(lent -> lent.accepts(leaf)).map(lent -> LENT);
         }
         return generations(authority).accepted().stream()
                 .filter(generation -> generation.value().signed(leaf))

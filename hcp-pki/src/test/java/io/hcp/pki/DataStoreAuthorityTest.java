@@ -22,14 +22,16 @@ class DataStoreAuthorityTest {
             CertificateAuthority.create("store", Duration.ofDays(400), Fixtures.CLOCK);
     private static final DataStoreAuthority LENT = lend(SIGNER);
 
-    private static final List<LeafDefinition> DEFINITIONS = KubernetesCertificates.definitions(new CertificateSettings(
-                    new ApiServerNames(List.of(), List.of("127.0.0.1")),
-                    CertificateSettings.CLUSTER_DOMAIN,
-                    TENANT_ID,
-                    PkiPolicy.DEFAULT))
-            .stream()
-            .filter(leaf -> !leaf.path().startsWith("etcd/"))
-            .toList();
+    private static final List<LeafDefinition> DEFINITIONS = definitions(TENANT_ID);
+
+    private static List<LeafDefinition> definitions(String tenantId) {
+        ApiServerNames names = new ApiServerNames(List.of(), List.of("127.0.0.1"));
+        return KubernetesCertificates.definitions(
+                        new CertificateSettings(names, CertificateSettings.CLUSTER_DOMAIN, tenantId, PkiPolicy.DEFAULT))
+                .stream()
+                .filter(leaf -> !leaf.path().startsWith("etcd/"))
+                .toList();
+    }
 
     private static DataStoreAuthority lend(CertificateAuthority signer) {
         Credential credential = signer.credential();
@@ -84,6 +86,17 @@ class DataStoreAuthorityTest {
                 .sharing(lend(CertificateAuthority.create("store", Duration.ofDays(400), Fixtures.CLOCK)));
 
         assertThat(later.outdated(DEFINITIONS)).containsExactly(CLIENT);
+    }
+
+    @Test
+    void outdated_anotherSignerForPasswords_keepsOnlyTheCertificateOfThisTenant(@TempDir Path tenant) {
+        create(tenant);
+        PkiDirectory later = PkiDirectory.at(tenant.resolve("pki"))
+                .sharing(lend(CertificateAuthority.create("store", Duration.ofDays(400), Fixtures.CLOCK))
+                        .forPasswordLogin());
+
+        assertThat(later.outdated(DEFINITIONS)).isEmpty();
+        assertThat(later.outdated(definitions("anothertenant234"))).containsExactly(CLIENT);
     }
 
     @Test

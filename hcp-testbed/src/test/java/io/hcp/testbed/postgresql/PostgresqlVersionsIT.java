@@ -50,8 +50,13 @@ class PostgresqlVersionsIT {
                 String logins = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname LIKE '" + id + "%'";
                 assertThat(write(acme, "certificate")).contains("certificate");
 
+                Path certificate = data.resolve("tenants/acme/pki/apiserver-etcd-client.crt");
+                String trusted = Files.readString(certificate);
                 hcp.apply(server.describePasswords(secrets));
                 hcp.reconcile("acme").await(LIMIT);
+                assertThat(certificate)
+                        .as("the old kine reads it until it stops")
+                        .hasContent(trusted);
                 List<String> first = server.ask(logins);
                 assertThat(first).singleElement().asString().startsWith(id + "_");
                 assertThat(write(acme, "password")).contains("certificate");

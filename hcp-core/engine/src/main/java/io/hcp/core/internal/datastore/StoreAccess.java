@@ -202,6 +202,8 @@ public record StoreAccess(Secrets secrets, Connectors connectors, Clock clock) {
      * tenant.
      */
     public DataStoreAuthority authority(DataStore spec, String tenantId) {
-        return DataStoreAuthority.lend(secrets.authority(StoreServer.of(spec).signer()), tenantId);
+        DataStoreAuthority signer =
+                DataStoreAuthority.lend(secrets.authority(StoreServer.of(spec).signer()), tenantId);
+        return StoreServer.hasPasswords(spec) ? signer.forPasswordLogin() : signer;
     }
 }
