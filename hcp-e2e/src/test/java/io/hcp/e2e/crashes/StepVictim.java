@@ -102,6 +102,11 @@ final class StepVictim {
         }
 
         @Override
+        public boolean isReadable(String file) {
+            return machine.isReadable(file);
+        }
+
+        @Override
         public NodeSample load() {
             return machine.load();
         }

@@ -218,6 +218,12 @@ public final class FakeMachine implements Machine {
         return components -> door.pass("programs.provide", "", CallInterceptor.FailureKind.READ, () -> true);
     }
 
+    /** Returns false, because this machine has only the files that the library writes. */
+    @Override
+    public boolean isReadable(String file) {
+        return false;
+    }
+
     @Override
     public NodeSample load() {
         return door.pass("machine.load", "", CallInterceptor.FailureKind.READ, world::load);

@@ -30,6 +30,9 @@ public interface Machine extends AutoCloseable {
     /** Returns the machine's port allocator. */
     PortSpace ports();
 
+    /** Returns whether components can read the file at this absolute path. */
+    boolean isReadable(String file);
+
     /** Returns the datastores that this machine's tenants share. */
     DataStores dataStores();
 

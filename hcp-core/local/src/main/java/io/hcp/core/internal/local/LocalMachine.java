@@ -19,6 +19,7 @@ import io.hcp.core.internal.tenant.TenantClient;
 import io.hcp.core.internal.threads.DaemonThreads;
 import io.hcp.core.internal.time.Time;
 import io.hcp.core.internal.usage.NodeSample;
+import java.io.File;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -194,6 +195,12 @@ public final class LocalMachine implements Machine {
     @Override
     public Programs programs() {
         return programs;
+    }
+
+    @Override
+    public boolean isReadable(String file) {
+        File found = new File(file); // A Path would throw for characters that the platform's encoding lacks.
+        return found.canRead() && !found.isDirectory();
     }
 
     @Override

@@ -138,8 +138,7 @@ final class MachineTenant implements EngineTenant {
                 stored.isPresent() ? Optional.empty() : submitted.tenantId().flatMap(gateways.storage()::retained);
         Optional<TenantRecord> known = stored.or(() -> retained.map(Retained::record));
         boolean isFree = known.isEmpty() || (stored.isPresent() && isOnlyRecorded(stored.get()));
-        TenantControlPlane resolved =
-                MachineSpecResolver.resolve(submitted, isFree ? Optional.empty() : known, machine.ports());
+        TenantControlPlane resolved = resolver().resolve(submitted, isFree ? Optional.empty() : known);
         TenantControlPlane desired = isFree ? withStoredId(resolved, stored) : resolved;
         MachineAddons.requireTunnelPossible(desired, gateways.layout());
         return plan(PlanKind.APPLY, MachineSpecResolver.identified(desired, random), known, retained);
@@ -195,7 +194,7 @@ final class MachineTenant implements EngineTenant {
             return planDelete();
         }
         Optional<TenantRecord> stored = Optional.of(known);
-        TenantControlPlane desired = MachineSpecResolver.resolve(known.spec(), stored, machine.ports());
+        TenantControlPlane desired = resolver().resolve(known.spec(), stored);
         return plan(PlanKind.RECONCILE, desired, stored, Optional.empty());
     }
 
@@ -236,11 +235,11 @@ final class MachineTenant implements EngineTenant {
         Optional<TenantRecord> known = gateways.records().read().map(Stored::record);
         known.ifPresent(
                 current -> restoration.requireFits(current, gateways.storage().secrets()));
-        TenantControlPlane resolved = MachineSpecResolver.resolve(
-                restoration.targetSpec(name, known),
-                known,
-                known.or(() -> Optional.of(restoration.head().tenant())),
-                machine.ports());
+        TenantControlPlane resolved = resolver()
+                .resolve(
+                        restoration.targetSpec(name, known),
+                        known,
+                        known.or(() -> Optional.of(restoration.head().tenant())));
         TenantControlPlane desired = MachineSpecResolver.identified(resolved, random);
         StorePart.requireFits(machine.dataStores(), desired, restoration, known.isEmpty(), time.instant());
         MachineAddons.requireTunnelPossible(desired, gateways.layout());
@@ -433,5 +432,9 @@ final class MachineTenant implements EngineTenant {
                         ? Optional.of(gateways.certificates().load())
                         : Optional.empty());
         return Kubeconfig.issue(name, endpoint(), authorities, request, time.clock());
+    }
+
+    private MachineSpecResolver resolver() {
+        return new MachineSpecResolver(machine.ports(), machine::isReadable);
     }
 }

@@ -13,9 +13,11 @@ import io.hcp.core.internal.spec.form.AuthorizationSchema;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Checks that the files that a spec names exist in the component's container. Only for the Kubernetes backend. */
+/** Checks that the files that a spec names exist in the component's container, or on the machine of a local tenant. */
 public final class FileRules {
     /** The flags that name a file that the component reads. A test compares them with the release catalog. */
     public static final List<String> READ = List.of(
@@ -40,15 +42,20 @@ public final class FileRules {
 
     private FileRules() {}
 
+    /** Returns the rule for the local backend. It leaves relative paths to the component. */
+    public static Rule onMachine(Predicate<String> isReadable) {
+        Optional<String> remedy = Optional.of("create the file, and allow the user of this JVM to read it");
+        return (tenant, problems) -> checkReadFiles(
+                tenant,
+                "FileNotReadable",
+                (file, flags) -> remedy.filter(any -> file.matches(ABSOLUTE) && !isReadable.test(file)),
+                problems);
+    }
+
+    /** The rule for the Kubernetes backend. */
     static void check(TenantControlPlane tenant, Problems problems) {
         ControlPlaneProfile plane = tenant.controlPlane();
-        for (ExtraArgs flags : ExtraArgs.all(tenant)) {
-            for (String flag : READ) {
-                flags.nonEmpty(flag)
-                        .flatMap(file -> missing(file, flags, plane))
-                        .ifPresent(remedy -> flags.refuse(CODE, flag, remedy, problems));
-            }
-        }
+        checkReadFiles(tenant, CODE, (file, flags) -> missing(file, flags, plane), problems);
         ExtraArgs server = ExtraArgs.apiServer(tenant);
         server.nonEmpty(SOCKET)
                 .filter(file -> !file.startsWith(SHARED_MEMORY))
@@ -62,13 +69,28 @@ public final class FileRules {
                         SOCKET,
                         "use a path in /dev/shm, or in an emptyDir from the volumeMounts of apiServer",
                         problems));
+    }
+
+    /** Reports each file that a component reads, and for which {@code advice} returns a remedy. */
+    private static void checkReadFiles(
+            TenantControlPlane tenant,
+            String code,
+            BiFunction<String, ExtraArgs, Optional<String>> advice,
+            Problems problems) {
+        for (ExtraArgs flags : ExtraArgs.all(tenant)) {
+            for (String flag : READ) {
+                flags.nonEmpty(flag)
+                        .flatMap(file -> advice.apply(file, flags))
+                        .ifPresent(remedy -> flags.refuse(code, flag, remedy, problems));
+            }
+        }
         Items.each(
                 AuthorizationSchema.WEBHOOKS,
                 tenant.kubernetes().authorizationWebhooks(),
                 (path, webhook) -> webhook.kubeconfigFile()
                         .filter(file -> file.matches(ABSOLUTE))
-                        .ifPresent(file -> missing(file, server, plane)
-                                .ifPresent(remedy -> problems.add(CODE, path + ".kubeconfigFile", file, remedy))));
+                        .ifPresent(file -> advice.apply(file, ExtraArgs.apiServer(tenant))
+                                .ifPresent(remedy -> problems.add(code, path + ".kubeconfigFile", file, remedy))));
     }
 
     /** Returns advice for the user if nothing can provide the file. */

@@ -3,7 +3,7 @@ package io.hcp.core.internal.spec.rules;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.spec.codec.Problems;
 
-/** A validation rule for a spec. Stateless, and does no I/O. */
+/** A validation rule for a spec. Stateless. A rule that needs a fact from outside gets it through a function. */
 @FunctionalInterface
 public interface Rule {
     /**

@@ -14,21 +14,21 @@ import io.hcp.core.internal.spec.SpecDefaults;
 import io.hcp.core.internal.spec.SpecValidator;
 import io.hcp.core.internal.spec.SubmittedSpec;
 import io.hcp.core.internal.spec.TenantRecord;
+import io.hcp.core.internal.spec.rules.FileRules;
 import io.hcp.core.internal.spec.rules.LocalRules;
 import io.hcp.core.internal.worker.Addons;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Validates a submitted spec and resolves its defaults. The ports and the tenant id are assigned separately. */
-public final class MachineSpecResolver {
+public record MachineSpecResolver(PortSpace ports, Predicate<String> isReadable) {
     private static final IpAddress LOOPBACK_V6 = IpAddress.parse("::1");
 
-    private MachineSpecResolver() {}
-
-    public static TenantControlPlane resolve(
-            TenantControlPlane submitted, Optional<TenantRecord> known, PortSpace ports) {
-        return resolve(submitted, known, known, ports);
+    public TenantControlPlane resolve(TenantControlPlane submitted, Optional<TenantRecord> known) {
+        return resolve(submitted, known, known);
     }
 
     /**
@@ -37,21 +37,19 @@ public final class MachineSpecResolver {
      *
      * @param accepted the tenant's stored spec and state, or those from a snapshot
      */
-    public static TenantControlPlane resolve(
-            TenantControlPlane submitted,
-            Optional<TenantRecord> known,
-            Optional<TenantRecord> accepted,
-            PortSpace ports) {
+    public TenantControlPlane resolve(
+            TenantControlPlane submitted, Optional<TenantRecord> known, Optional<TenantRecord> accepted) {
         Optional<TenantControlPlane> stored = known.map(TenantRecord::spec);
         TenantControlPlane resolved = withAddress(SpecDefaults.resolve(submitted, stored), stored);
         new SubmittedSpec(submitted, resolved, () -> stored)
                 .check(
-                        LocalRules.ALL,
+                        Stream.concat(LocalRules.ALL.stream(), Stream.of(FileRules.onMachine(isReadable)))
+                                .toList(),
                         () -> accepted.stream().map(AcceptedSpec::of).toList());
         known.ifPresent(before -> SpecValidator.checkChange(before.servedSpec(), resolved));
         known.filter(TenantRecord::bootstrapped)
                 .ifPresent(before -> SpecValidator.checkAddonChange(before.spec(), resolved));
-        requireLocalAddress(resolved, ports);
+        requireLocalAddress(resolved);
         requireNodesReach(resolved);
         return resolved;
     }
@@ -61,7 +59,7 @@ public final class MachineSpecResolver {
         return resolved.tenantId().isPresent() ? resolved : resolved.withTenantId(Ids.tenant(random));
     }
 
-    private static void requireLocalAddress(TenantControlPlane desired, PortSpace ports) {
+    private void requireLocalAddress(TenantControlPlane desired) {
         IpAddress address = desired.networkProfile().address().orElse(Blueprint.LOOPBACK);
         if (!ports.isLocal(address)) {
             throw new InvalidSpecException(Problem.of(

@@ -20,13 +20,16 @@ class MachineSpecResolverTest {
             .kubernetesVersion("1.36.3")
             .build();
 
+    private static MachineSpecResolver resolver() {
+        return new MachineSpecResolver(new Pigeonholes(), "/etc/present"::equals);
+    }
+
     private static TenantControlPlane resolve(TenantControlPlane submitted, TenantRecord known) {
-        return MachineSpecResolver.resolve(submitted, Optional.of(known), new Pigeonholes());
+        return resolver().resolve(submitted, Optional.of(known));
     }
 
     private static TenantControlPlane resolveNew(TenantControlPlane submitted, int seed) {
-        return MachineSpecResolver.identified(
-                MachineSpecResolver.resolve(submitted, Optional.empty(), new Pigeonholes()), new Random(seed));
+        return MachineSpecResolver.identified(resolver().resolve(submitted, Optional.empty()), new Random(seed));
     }
 
     @Test
@@ -87,5 +90,31 @@ class MachineSpecResolverTest {
         assertThatExceptionOfType(InvalidSpecException.class)
                 .isThrownBy(() -> resolveNew(ACME.withNetworkProfile(n -> n.address("192.0.2.1")), 1))
                 .withMessageContaining("AddressNotLocal: spec.networkProfile.address is \"192.0.2.1\"");
+    }
+
+    private static TenantControlPlane reading(String file) {
+        return ACME.withControlPlane(c -> c.apiServer(a -> a.putExtraArg("tracing-config-file", file)))
+                .withKubernetes(
+                        k -> k.addAuthorizationWebhook(w -> w.name("policy").kubeconfigFile(file)));
+    }
+
+    @Test
+    void resolve_missingFile_isRefusedUntilItExists() {
+        assertThatExceptionOfType(InvalidSpecException.class)
+                .isThrownBy(() -> resolveNew(reading("/etc/absent"), 1))
+                .withMessageContaining("FileNotReadable: spec.controlPlane.apiServer.extraArgs[tracing-config-file]")
+                .withMessageContaining("webhooks[0].kubeconfigFile is \"/etc/absent\"");
+
+        assertThat(resolveNew(reading("/etc/present"), 1).kubernetes().authorizationWebhooks())
+                .hasSize(1);
+    }
+
+    @Test
+    void resolve_fileOfTheStoredSpecIsGone_isAccepted() {
+        TenantControlPlane stored = new MachineSpecResolver(new Pigeonholes(), any -> true)
+                .resolve(reading("/etc/absent"), Optional.empty());
+
+        assertThat(resolve(stored, TenantRecord.planned(stored, Optional.empty())))
+                .isEqualTo(stored);
     }
 }
