@@ -23,10 +23,13 @@ import io.hcp.pki.TlsContexts;
 import io.hcp.testbed.fields.FieldSample;
 import io.hcp.testbed.fields.FieldSamples;
 import io.hcp.testbed.local.LocalTestbed;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -94,18 +97,26 @@ class ApiGapE2E {
      * case the test reverts the field and measures again. It prints every attempt, and repeats must be rare.
      */
     @Test
-    void everyChangeableField(TestReporter reporter) {
+    void everyChangeableField(TestReporter reporter) throws IOException {
         List<List<Row>> fields = new ArrayList<>();
         System.out.printf(LINE, "field", "effect", "predicted", "measured", "ratio");
-        try (HostedControlPlanes hcp = TESTBED.open()) {
-            hcp.apply(FieldSamples.base("acme")).awaitReady(LIMIT);
-            for (FieldSample sample : samples()) {
-                List<Row> attempts = attempts(hcp, sample);
-                if (!attempts.isEmpty()) {
-                    fields.add(attempts);
+        try (HostedControlPlanes hcp = TESTBED.open();
+                IndifferentWebhook webhook = new IndifferentWebhook(TESTBED.directory())) {
+            try {
+                hcp.apply(FieldSamples.base("acme")).awaitReady(LIMIT);
+                Deque<TenantControlPlane> earlier = new ArrayDeque<>();
+                for (FieldSample sample : samples(webhook)) {
+                    makeRoom(hcp, sample, earlier);
+                    TenantControlPlane before = spec(hcp);
+                    List<Row> attempts = attempts(hcp, sample);
+                    if (!attempts.isEmpty()) {
+                        fields.add(attempts);
+                        earlier.push(before);
+                    }
                 }
+            } finally {
+                hcp.delete("acme").await(SOON);
             }
-            hcp.delete("acme").await(SOON);
         }
         List<Row> rows = fields.stream()
                 .map(attempts -> attempts.get(attempts.size() - 1))
@@ -118,8 +129,28 @@ class ApiGapE2E {
         Figure.publish(reporter, figure(rows, repeated));
     }
 
+    private static TenantControlPlane spec(HostedControlPlanes hcp) {
+        return hcp.get("acme").orElseThrow().spec();
+    }
+
+    /** Reverts the latest changes while they conflict with the sample, as a webhook of the same name does. */
+    private static void makeRoom(HostedControlPlanes hcp, FieldSample sample, Deque<TenantControlPlane> earlier) {
+        while (conflicts(hcp, sample)) {
+            assertThat(earlier).as("changes to revert for %s", sample).isNotEmpty();
+            hcp.apply(earlier.pop()).awaitReady(SOON);
+        }
+    }
+
+    private static boolean conflicts(HostedControlPlanes hcp, FieldSample sample) {
+        try {
+            return hcp.plan(sample.change().apply(spec(hcp))).changes().isEmpty();
+        } catch (InvalidSpecException refused) {
+            return refused.problems().stream().map(Problem::code).noneMatch(UNCHANGEABLE::contains);
+        }
+    }
+
     private static List<Row> attempts(HostedControlPlanes hcp, FieldSample sample) {
-        TenantControlPlane before = hcp.get("acme").orElseThrow().spec();
+        TenantControlPlane before = spec(hcp);
         List<Row> attempts = new ArrayList<>();
         Optional<Row> row = change(hcp, sample);
         row.ifPresent(attempts::add);
@@ -140,8 +171,10 @@ class ApiGapE2E {
      * Returns the samples in field order, but the version last, because changing it moves the tenant to another
      * release.
      */
-    private static List<FieldSample> samples() {
+    private static List<FieldSample> samples(IndifferentWebhook webhook) {
         return FieldSamples.all().stream()
+                .map(sample -> new FieldSample(
+                        sample.path(), spec -> webhook.serving(sample.change().apply(spec))))
                 .sorted(Comparator.comparing(sample -> sample.path().equals(VERSION)))
                 .toList();
     }
