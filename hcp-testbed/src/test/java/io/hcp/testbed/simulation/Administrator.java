@@ -28,6 +28,13 @@ record Administrator(UnderWorld world) {
                 .toList();
     }
 
+    /** Returns the claims of the tenant's own etcd. */
+    List<ClusterObject> etcdClaims() {
+        return all(Kind.VOLUME_CLAIM).stream()
+                .filter(claim -> claim.name().contains(Platform.NAME))
+                .toList();
+    }
+
     /** Applies a spec, unless the CRD's rule for the datastore refuses it. */
     void apply(TenantControlPlane tenant) {
         if (!acceptsDataStore(tenant)) {

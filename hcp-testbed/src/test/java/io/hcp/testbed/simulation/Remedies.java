@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 
 /** Follows the remedies in the status of a tenant that does not become ready. */
 record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles snapshots) {
-    private static final Pattern EMPTY_CLAIM = Pattern.compile("(?<!will not return[^)]{0,200})pvc/(data-[-a-z0-9]+)");
+    private static final Pattern EMPTY_CLAIM = Pattern.compile("pvc/(data-[-a-z0-9]+)");
     private static final Pattern STRANDED_CLAIM = Pattern.compile("will not return[^)]*pvc/(data-[-a-z0-9]+)");
     private static final Pattern LAST_SNAPSHOT =
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the tenant's final snapshot.* delete the TenantSnapshot");
@@ -137,7 +137,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
         if (problem.contains("rotate key EncryptionKeys") && Simulation.isReady(tenant)) {
             return Optional.of(actions.calls().reEncrypt(process));
         }
-        Matcher empty = EMPTY_CLAIM.matcher(problem);
+        Matcher empty = EMPTY_CLAIM.matcher(STRANDED_CLAIM.matcher(problem).replaceAll(""));
         if (empty.find() && !hasData(empty.group(1))) {
             administrator.deleteWithPod(empty.group(1));
             return Optional.of("delete an empty claim");
@@ -194,11 +194,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 .reduce((older, newer) -> newer);
     }
 
-    /** Returns the claims of the tenant's own etcd. */
     private List<ClusterObject> claims() {
-        return new Administrator(world)
-                .all(Kind.VOLUME_CLAIM).stream()
-                        .filter(claim -> claim.name().contains(Platform.NAME))
-                        .toList();
+        return new Administrator(world).etcdClaims();
     }
 }

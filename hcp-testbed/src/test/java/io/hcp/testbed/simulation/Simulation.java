@@ -145,8 +145,8 @@ public final class Simulation {
                     round++) {
                 pass(BETWEEN_REMEDIES, model);
             }
-            actions.sleeps().requireAsleep();
-            tell("fell asleep", "");
+            actions.sleeps().checkLast();
+            tell(actions.sleeps().isAsleep() ? "fell asleep" : "stayed awake", "");
             actions.sleeps().end();
             converge(model, actions);
         }

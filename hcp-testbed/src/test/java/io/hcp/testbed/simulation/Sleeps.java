@@ -43,15 +43,10 @@ record Sleeps(Administrator administrator, Platform platform, Model model) {
                 lifecycle -> lifecycle.withHibernated(Optional.empty()).withAwakeHours(Optional.empty()));
     }
 
-    /**
-     * Asks a converged tenant to sleep. Returns false if its data is lost, or if an unconfirmed move or a deleted claim
-     * must keep it awake.
-     */
+    /** Asks a converged tenant to sleep. Returns false if its data is lost, or if an unconfirmed move keeps it awake. */
     boolean requestLast() {
         boolean canSleep = model.tenant().filter(Simulation::isReady).isPresent()
-                && platform.tenant().dataStore().moveFrom().isEmpty()
-                && administrator.all(Kind.VOLUME_CLAIM).stream()
-                        .noneMatch(claim -> claim.isDeleting() && claim.name().contains(Platform.NAME));
+                && platform.tenant().dataStore().moveFrom().isEmpty();
         if (canSleep) {
             platform.changeLifecycle(lifecycle -> lifecycle.withHibernated(true));
             administrator.apply(platform.tenant());
@@ -63,7 +58,16 @@ record Sleeps(Administrator administrator, Platform platform, Model model) {
         return model.tenant().flatMap(tenant -> tenant.text("status", "phase")).equals(Optional.of("Hibernated"));
     }
 
-    void requireAsleep() {
+    /** Checks the result of {@link #requestLast}. A claim that is being deleted lasts only as long as its pod. */
+    void checkLast() {
+        if (administrator.etcdClaims().stream().anyMatch(ClusterObject::isDeleting)) {
+            Violation.require(!isAsleep(), "the tenant sleeps with a deleted claim", administrator::etcdClaims);
+        } else {
+            requireAsleep();
+        }
+    }
+
+    private void requireAsleep() {
         Violation.require(
                 isAsleep(),
                 "the tenant does not fall asleep",
