@@ -5,7 +5,6 @@ import static io.hcp.testbed.local.LocalTestbed.SOON;
 import static io.hcp.testbed.local.LocalTestbed.describe;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hcp.api.ControlPlane;
 import io.hcp.api.error.ComponentFailedException;
@@ -23,6 +22,7 @@ import io.hcp.core.internal.local.PortAllocator;
 import io.hcp.core.internal.machine.MachineBackend;
 import io.hcp.core.internal.time.Time;
 import io.hcp.testbed.CommandLine;
+import io.hcp.testbed.Prerequisite;
 import io.hcp.testbed.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -162,7 +162,7 @@ class FailureIT {
 
     @Test
     void disk_full_isReportedBeforeAnythingIsWritten_andWhenItFillsUpLater() throws IOException {
-        assumeTrue(isRoot(), "mounting a small file system needs root");
+        Prerequisite.needs(isRoot(), "mounting a small file system needs root");
         Path small = Files.createDirectory(TESTBED.directory().resolve("small"));
         mount(small, "64m");
         try {

@@ -58,7 +58,10 @@ class ProcessTableTest {
 
     @Test
     void find_markedProcessOfAnotherUser_isIgnored() {
-        assumeTrue(System.getProperty("user.name").equals("root"), "starting a process as another user needs root");
+        assumeTrue(
+                System.getProperty("user.name").equals("root")
+                        || "true".equals(System.getenv("CI")), // CI must not skip
+                "starting a process as another user needs root");
         Map<String, String> marks = ProcessTable.marks(directory, Component.ETCD, "0123");
         RunningProcess other = Processes.running(
                 processes.start(marks, "setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "sleep", "1000"));
