@@ -178,15 +178,18 @@ public final class Diagnosis {
     }
 
     private static Optional<Finding> unscheduled(PodView pod, boolean quorum) {
-        String ifStranded = pod.isMember() && quorum
-                ? replacement("the node of its volume will not return and you have a recent snapshot", pod)
-                : "";
         return pod.whyUnschedulable()
                 .map(message -> new Finding(
                         NOT_SCHEDULED,
                         "pod %s cannot be scheduled: %s".formatted(pod.name(), message.replaceFirst("\\.$", "")),
                         "add nodes or free up capacity, or correct the resources, nodeSelector, affinity or tolerations in the spec"
-                                + ifStranded));
+                                + ifStranded(pod, quorum)));
+    }
+
+    private static String ifStranded(PodView pod, boolean quorum) {
+        return pod.isMember() && quorum
+                ? replacement("the node of its volume will not return and you have a recent snapshot", pod)
+                : "";
     }
 
     /**
