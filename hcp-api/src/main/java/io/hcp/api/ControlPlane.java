@@ -187,7 +187,8 @@ public interface ControlPlane {
      * exists.
      *
      * <p>On the Kubernetes backend, first wakes a hibernated tenant: it reconciles the tenant, even a paused one, and
-     * blocks for up to 15 minutes. The operator or {@code maintain()} hibernates it again some minutes later.
+     * waits up to 15 minutes for that. If another operation takes the tenant over, it waits up to 15 more minutes. The
+     * operator or {@code maintain()} hibernates the tenant again some minutes later.
      *
      * @param id the token's {@link JoinToken#id}
      * @throws InvalidSpecException if {@code id} is not a well-formed token ID
