@@ -145,7 +145,7 @@ class ApiGapE2E {
         try {
             return hcp.plan(sample.change().apply(spec(hcp))).changes().isEmpty();
         } catch (InvalidSpecException refused) {
-            return refused.problems().stream().map(Problem::code).noneMatch(UNCHANGEABLE::contains);
+            return !refused.problems().stream().map(Problem::code).allMatch(UNCHANGEABLE::contains);
         }
     }
 
