@@ -139,14 +139,7 @@ public final class Simulation {
         actions.sleeps().end();
         converge(model, actions);
         if (history.has(History.Action.HIBERNATE) && actions.sleeps().requestLast()) {
-            for (long round = 0;
-                    round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES)
-                            && !actions.sleeps().isAsleep();
-                    round++) {
-                pass(BETWEEN_REMEDIES, model);
-            }
-            actions.sleeps().checkLast();
-            tell(actions.sleeps().isAsleep() ? "fell asleep" : "stayed awake", "");
+            awaitSleep(model, actions.sleeps());
             actions.sleeps().end();
             converge(model, actions);
         }
@@ -213,6 +206,19 @@ public final class Simulation {
             processes.replaceAll(process -> process.isDead() && !nodes.isWithoutOperator() ? start() : process);
             return false;
         });
+    }
+
+    private void awaitSleep(Model model, Sleeps sleeps) {
+        boolean mustStayAwake = sleeps.hasDeletedClaim();
+        for (long round = 0; round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES) && !sleeps.isAsleep(); round++) {
+            pass(BETWEEN_REMEDIES, model);
+        }
+        if (mustStayAwake) {
+            sleeps.requireAwake();
+        } else {
+            sleeps.requireAsleep();
+        }
+        tell(mustStayAwake ? "stayed awake" : "fell asleep", "");
     }
 
     /** Applies the specs repeatedly, as GitOps does, and follows the remedies until the tenant converges. */

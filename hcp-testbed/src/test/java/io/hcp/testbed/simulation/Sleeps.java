@@ -58,16 +58,16 @@ record Sleeps(Administrator administrator, Platform platform, Model model) {
         return model.tenant().flatMap(tenant -> tenant.text("status", "phase")).equals(Optional.of("Hibernated"));
     }
 
-    /** Checks the result of {@link #requestLast}. A claim that is being deleted lasts only as long as its pod. */
-    void checkLast() {
-        if (administrator.etcdClaims().stream().anyMatch(ClusterObject::isDeleting)) {
-            Violation.require(!isAsleep(), "the tenant sleeps with a deleted claim", administrator::etcdClaims);
-        } else {
-            requireAsleep();
-        }
+    /** Returns whether a claim is being deleted. It lasts only as long as its pod, so the tenant must stay awake. */
+    boolean hasDeletedClaim() {
+        return administrator.etcdClaims().stream().anyMatch(ClusterObject::isDeleting);
     }
 
-    private void requireAsleep() {
+    void requireAwake() {
+        Violation.require(!isAsleep(), "the tenant fell asleep with a deleted claim", administrator::etcdClaims);
+    }
+
+    void requireAsleep() {
         Violation.require(
                 isAsleep(),
                 "the tenant does not fall asleep",
