@@ -57,7 +57,8 @@ public final class PkiContent {
      *
      * <p>A leaf is outdated if its certificate or key is missing or unreadable, the two do not match, the current
      * signing CA did not issue it, or it differs from its definition in user, groups, usages, key algorithm, names or
-     * addresses. Expiry is not considered; see {@link RenewalPolicy}.
+     * addresses. Expiry is not considered; see {@link RenewalPolicy}. {@link DataStoreAuthority#forPasswordLogin} makes an
+     * exception for the issuer.
      *
      * @throws HcpException as {@link #load} does
      */

@@ -240,7 +240,7 @@ public final class TenantPki {
      *
      * <p>A leaf is outdated if it is missing, the current signing CA did not issue it, or it differs from its
      * definition in user, groups, usages, key algorithm, names or addresses. Expiry is not considered; see
-     * {@link RenewalPolicy}.
+     * {@link RenewalPolicy}. {@link DataStoreAuthority#forPasswordLogin} makes an exception for the issuer.
      */
     public List<String> outdated(List<LeafDefinition> definitions) {
         return definitions.stream()

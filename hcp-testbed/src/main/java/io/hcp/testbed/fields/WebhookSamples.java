@@ -29,7 +29,7 @@ final class WebhookSamples {
                 sample("matchConditions", w -> w.addMatchCondition("has(request.resourceAttributes)")));
     }
 
-    /** Both backends accept the kubeconfig as a file, if the API server has an image of its own that can contain it. */
+    /** The API server gets an image of its own, which can contain the kubeconfig. A local tenant needs a real file. */
     private static FieldSample sample(String field, Consumer<AuthorizationWebhook.Builder> change) {
         Consumer<AuthorizationWebhook.Builder> webhook = w -> w.name("policy").kubeconfigFile("/etc/policy.conf");
         return new FieldSample(
