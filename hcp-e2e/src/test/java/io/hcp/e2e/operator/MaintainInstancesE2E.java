@@ -359,7 +359,7 @@ class MaintainInstancesE2E {
 
     private static SortedMap<String, String> versionsExceptNewerTenants() {
         SortedMap<String, String> versions = plain.versions();
-        names("TenantControlPlane t", TENANTS).forEach(versions::remove);
+        versions.keySet().removeAll(names("TenantControlPlane t", TENANTS));
         return versions;
     }
 
