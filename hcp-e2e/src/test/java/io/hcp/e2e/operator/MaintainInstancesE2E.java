@@ -328,39 +328,20 @@ class MaintainInstancesE2E {
         return polls;
     }
 
-    /**
-     * Asserts that nothing is written, with one exception: the first release cannot read the tenants that this version
-     * has created, and reports that in their status with each retry. This version must not answer with writes of its own.
-     */
     private void calm(List<String> tenants, List<Instance> both) {
-        SortedMap<String, String> before = versionsExceptNewerTenants();
+        SortedMap<String, String> before = plain.versions();
         Instant begun = Instant.now();
         int polls = look(tenants, both, CALM);
-        List<AuditedWrite> all = repairs().between(begun, Instant.now()).stream()
+        List<AuditedWrite> writes = repairs().between(begun, Instant.now()).stream()
                 .filter(write ->
                         !write.object().startsWith("datastores/")) // each check writes its time to the DataStore
                 .toList();
-        all.forEach(write -> tell(write.toString()));
-        List<AuditedWrite> writes =
-                all.stream().filter(write -> !isRefusalOfNewerTenant(write)).toList();
+        writes.forEach(write -> tell(write.toString()));
+        tell("%d looks of both versions at %d tenants: %d writes".formatted(polls, tenants.size(), writes.size()));
         figures.add(
-                "%d reconciles of unchanged tenants by two library versions caused %d writes; the earlier version also wrote the status of newer tenants %d times"
-                        .formatted(polls, writes.size(), all.size() - writes.size()));
+                polls + " reconciles of unchanged tenants by two library versions caused " + writes.size() + " writes");
         assertThat(writes).isEmpty();
-        assertThat(versionsExceptNewerTenants()).isEqualTo(before);
-    }
-
-    private static boolean isRefusalOfNewerTenant(AuditedWrite write) {
-        return EarlierLibrary.commit().equals(EarlierLibrary.RELEASED)
-                && write.agent().equals("earlier")
-                && write.part().equals("status")
-                && names("tenantcontrolplanes/t", TENANTS).contains(write.object());
-    }
-
-    private static SortedMap<String, String> versionsExceptNewerTenants() {
-        SortedMap<String, String> versions = plain.versions();
-        versions.keySet().removeAll(names("TenantControlPlane t", TENANTS));
-        return versions;
+        assertThat(plain.versions()).isEqualTo(before);
     }
 
     /**
