@@ -43,9 +43,10 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
      * <li>10: a {@code controllers} flag keeps the controllers of bootstrap tokens, and an API server with a proxy
      *     connects to its datastore directly. Service {@code kube-dns} has an address of each IP family, and a load
      *     balancer that an annotation gives a reserved address has no {@code loadBalancerIP}.
+     * <li>11: API servers send no watch progress requests to kine.
      * </ul>
      */
-    public static final int RENDER_REVISION = 10;
+    public static final int RENDER_REVISION = 11;
 
     /** The first {@link #RENDER_REVISION} that adds what the control plane needs to the user's flags and variables. */
     public static final int MERGES_SETTINGS = 10;

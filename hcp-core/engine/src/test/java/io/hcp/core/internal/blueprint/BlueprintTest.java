@@ -76,7 +76,7 @@ class BlueprintTest {
     void renderRevision_changed_needsGoldensOfItsOwn() {
         assertThat(Blueprint.RENDER_REVISION)
                 .as("goldens of a revision are never written anew: add those of the new one")
-                .isEqualTo(10);
+                .isEqualTo(11);
     }
 
     private static String text(TenantControlPlane tenant, int revision) {

@@ -86,7 +86,7 @@ class TenantYamlTest {
             deleting: false           | removed: false  | Required      | status.deleting
             20001                     | first           | WrongType     | status.ports[0]
             20001                     | 0               | PortOutOfRange | status.ports[0]
-            renderRevision: 10        | renderRevision: no | WrongType  | status.renderRevision
+            renderRevision: 11        | renderRevision: no | WrongType  | status.renderRevision
             status:                   | state:          | Required      | status.ports
             """)
     void read_damagedField_isNamed(String found, String replacement, String code, String path) {

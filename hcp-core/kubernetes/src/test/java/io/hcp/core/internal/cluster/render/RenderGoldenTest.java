@@ -41,7 +41,7 @@ class RenderGoldenTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 4, 5, 6, 8, 9})
+    @ValueSource(ints = {2, 4, 5, 6, 8, 9, 11})
     void replicas_tenantWithSidecars_areTheReviewedOnes(int revision) {
         Goldens.assertMatches(
                 RenderGoldenTest.class,

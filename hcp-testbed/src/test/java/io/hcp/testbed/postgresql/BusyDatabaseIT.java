@@ -1,0 +1,67 @@
+package io.hcp.testbed.postgresql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.hcp.api.ControlPlane;
+import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.HostedControlPlanes;
+import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+import io.hcp.testbed.Programs;
+import io.hcp.testbed.local.RealStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** In a rollout, an API server starts while other replicas write. Here, a second kine stands for those replicas. */
+class BusyDatabaseIT {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final String COUNTER = "/registry/counters/a";
+
+    private final AtomicBoolean done = new AtomicBoolean();
+
+    @Test
+    void apiServer_startedWhileAnotherKineWrites_becomesReady(@TempDir Path data, @TempDir Path kine) throws Exception {
+        try (PostgresServer server = new PostgresServer();
+                HostedControlPlanes hcp = HostedControlPlanes.local(
+                        o -> o.dataDirectory(data).postgresql(new JdbcPostgresqlConnector()))) {
+            hcp.apply(server.describe((secret, entry, text) -> RealStore.write(data, secret, entry, text)));
+            try {
+                ControlPlane acme = hcp.apply(TenantControlPlane.builder()
+                                .name("acme")
+                                .kubernetesVersion(Programs.KUBERNETES_VERSION)
+                                .dataStore(d -> d.name(PostgresServer.NAME))
+                                .build())
+                        .awaitReady(LIMIT);
+                hcp.hibernate("acme").operation().orElseThrow().await(LIMIT);
+
+                try (KineProcess other =
+                        new KineProcess(server, acme.spec().tenantId().orElseThrow(), kine)) {
+                    long created = other.write(COUNTER, "0", 0).getHeader().getRevision();
+                    CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> keepWriting(other, created));
+                    try (TenantConfigMaps maps =
+                            TenantConfigMaps.of(hcp.wake("acme").awaitReady(LIMIT))) {
+                        maps.create("after");
+                        assertThat(maps.names()).contains("after");
+                    } finally {
+                        done.set(true);
+                        writer.join();
+                    }
+                }
+            } finally {
+                hcp.list().forEach(tenant -> hcp.delete(tenant.spec().name()).await(LIMIT));
+            }
+        }
+    }
+
+    private void keepWriting(KineProcess kine, long created) {
+        long revision = created;
+        while (!done.get()) {
+            var response = kine.write(COUNTER, Long.toString(revision), revision);
+            assertThat(response.getSucceeded()).isTrue();
+            revision = response.getHeader().getRevision();
+        }
+    }
+}
