@@ -62,6 +62,7 @@ class CredentialsE2E {
               instances: 3
               imageName: %s
               storage: {size: 1Gi}
+              resources: {requests: {cpu: 100m, memory: 256Mi}} # what hcp requests for its own clusters
               certificates: {serverCASecret: authority, clientCASecret: authority}
               postgresql:
                 pg_hba: [%s]
