@@ -1,5 +1,11 @@
 package io.hcp.testbed.postgresql;
 
+import java.util.concurrent.TimeUnit;
+import io.fabric8.kubernetes.client.WatcherException;
+import io.fabric8.kubernetes.client.Watcher.Action;
+import io.fabric8.kubernetes.client.Watcher;
+import io.fabric8.kubernetes.client.Watch;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.ControlPlane;
@@ -45,6 +51,7 @@ class BusyDatabaseIT {
                             TenantConfigMaps.of(hcp.wake("acme").awaitReady(LIMIT))) {
                         maps.create("after");
                         assertThat(maps.names()).contains("after");
+                        assertThat(firstEvent(maps, "after")).isEqualTo(Action.ADDED);
                     } finally {
                         done.set(true);
                         writer.join();
@@ -62,6 +69,29 @@ class BusyDatabaseIT {
             var response = kine.write(COUNTER, Long.toString(revision), revision);
             assertThat(response.getSucceeded()).isTrue();
             revision = response.getHeader().getRevision();
+        }
+    }
+
+    /** Watches without a {@code resourceVersion}, which the API server serves like a streaming list. */
+    private static Action firstEvent(TenantConfigMaps maps, String name) throws Exception {
+        CompletableFuture<Action> first = new CompletableFuture<>();
+        Watch watch = maps.client()
+                .configMaps()
+                .inNamespace("default")
+                .withName(name)
+                .watch(new Watcher<>() {
+                    @Override
+                    public void eventReceived(Action action, ConfigMap map) {
+                        first.complete(action);
+                    }
+
+                    @Override
+                    public void onClose(WatcherException cause) {
+                        first.completeExceptionally(cause);
+                    }
+                });
+        try (watch) {
+            return first.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 }

@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /** Renders the flags and files of kube-apiserver. */
 final class ApiServerConfig {
+    /** The first {@link Blueprint#RENDER_REVISION} in which an API server with kine has {@link #presetGates}. */
+    private static final int INFORMERS_LIST = 11;
+
     /** Always enabled: without this admission plugin, a kubelet could modify the objects of other nodes. */
     private static final String NODE_RESTRICTION = "NodeRestriction";
 
@@ -40,7 +43,7 @@ final class ApiServerConfig {
                 .credential("tls-cert-file", "tls-private-key-file", layout, "apiserver")
                 .repeated("tls-sni-cert-key", namedCertificates())
                 .set("allow-privileged", "true")
-                .set("feature-gates", input.featureGates(Component.KUBE_APISERVER))
+                .set("feature-gates", input.featureGates(Component.KUBE_APISERVER, presetGates()))
                 .list(
                         "service-cluster-ip-range",
                         input.tenant().networkProfile().serviceCidrs());
@@ -54,6 +57,19 @@ final class ApiServerConfig {
         HealthCheck health = input.health(Component.KUBE_APISERVER, "/livez", "/readyz");
         return new ComponentBlueprint(
                 Component.KUBE_APISERVER, input.version(), flags.values(), new TreeMap<>(files), health);
+    }
+
+    /**
+     * With kine, the API server's own informers must not use streaming lists. Those wait for the watch cache, which
+     * asks kine for its progress. After another replica has written, kine can report an old revision until its own next
+     * write. An API server cannot write before its informers have synced, so it would never become ready.
+     */
+    private Map<String, Boolean> presetGates() {
+        return usesKine() && input.revision() >= INFORMERS_LIST ? Map.of("WatchListClient", false) : Map.of();
+    }
+
+    private boolean usesKine() {
+        return input.store().filter(StoreAddress::sql).isPresent();
     }
 
     private List<String> namedCertificates() {
@@ -129,7 +145,7 @@ final class ApiServerConfig {
      * Configures the connections to the datastore, kubelets and aggregated API servers, with their client certificates.
      */
     private void connect() {
-        if (input.store().filter(StoreAddress::sql).isPresent()) {
+        if (usesKine()) {
             // No TLS is needed, because only the API server can open this socket.
             flags.set("etcd-servers", KineConfig.socket(input));
         } else {

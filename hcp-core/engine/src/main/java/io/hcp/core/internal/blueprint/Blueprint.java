@@ -43,7 +43,7 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
      * <li>10: a {@code controllers} flag keeps the controllers of bootstrap tokens, and an API server with a proxy
      *     connects to its datastore directly. Service {@code kube-dns} has an address of each IP family, and a load
      *     balancer that an annotation gives a reserved address has no {@code loadBalancerIP}.
-     * <li>11: API servers send no watch progress requests to kine.
+     * <li>11: the informers of an API server with kine list instead of streaming.
      * </ul>
      */
     public static final int RENDER_REVISION = 11;

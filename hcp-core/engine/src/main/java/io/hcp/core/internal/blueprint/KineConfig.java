@@ -27,16 +27,6 @@ final class KineConfig {
      */
     private static final int CONNECTIONS = 10;
 
-    /** The first {@link Blueprint#RENDER_REVISION} in which kine reports {@link #ETCD_WITHOUT_PROGRESS_REQUESTS}. */
-    private static final int NO_PROGRESS_REQUESTS = 11;
-
-    /**
-     * The newest version of etcd to which an API server sends no watch progress requests. After another replica has
-     * written, kine can answer those with an old revision until its own next write. The API server then waits for its
-     * watch cache. If it is just starting, it cannot write without that cache, and so never becomes ready.
-     */
-    private static final String ETCD_WITHOUT_PROGRESS_REQUESTS = "3.5.12";
-
     private KineConfig() {}
 
     static ComponentBlueprint of(BlueprintInput input, StoreAddress store) {
@@ -54,9 +44,6 @@ final class KineConfig {
             // connections. kine's poll for watches keeps its connection until a query fails.
             database += "&target_session_attrs=read-write";
             flags.set("datastore-connection-max-lifetime", "1m");
-        }
-        if (input.revision() >= NO_PROGRESS_REQUESTS) {
-            flags.set("emulated-etcd-version", ETCD_WITHOUT_PROGRESS_REQUESTS);
         }
         if (store.password().isPresent()) {
             Path login = layout.config("datastore-login.conf");

@@ -219,7 +219,7 @@ class MachinePlannerTest {
 
         assertObstacles(
                 model.plan(ACME),
-                "BLOCKED: tenant \"acme\" uses render revision 11, but this library supports only revisions up to 10. Remedy:"
+                "BLOCKED: tenant \"acme\" uses render revision 12, but this library supports only revisions up to 11. Remedy:"
                         + " use the library version that last changed the tenant, or a later one; this version can still take snapshots of it",
                 "PKI_DAMAGED: the certificates of tenant \"acme\" are missing, but its datastore exists. Remedy: restore its"
                         + " pki directory from a backup, or restore the tenant from a snapshot (snapshots include the certificates);"
