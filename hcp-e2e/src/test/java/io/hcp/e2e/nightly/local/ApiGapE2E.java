@@ -192,7 +192,8 @@ class ApiGapE2E {
         URI before = tenant.endpoint();
         try (ApiProber prober =
                 new ApiProber(administrator(), endpoints(before, plan.get().wanted()))) {
-            hcp.apply(plan.get()).awaitReady(SOON);
+            // Another version's binaries may first have to be built, while the API still answers.
+            hcp.apply(plan.get()).awaitReady(sample.path().equals(VERSION) ? LIMIT : SOON);
             prober.awaitAnswers();
             Row row = new Row(sample.path(), effect(plan.get()), plan.get().apiGap(), prober.gap(), prober.failures());
             System.out.println(row);
