@@ -20,7 +20,10 @@ import org.slf4j.LoggerFactory;
  * deleted pods. Thread-safe.
  */
 public final class ConnectionCache<W extends Closeable> implements AutoCloseable {
-    /** The idle timeout. It is longer than any request, so that a connection in use is never closed. */
+    /**
+     * The idle timeout. It is longer than any request, so that a connection in use is never closed. It is shorter than
+     * the 90 seconds after which an API server closes an idle connection, which would fail a request sent just then.
+     */
     public static final Duration IDLE = Duration.ofMinutes(1);
 
     /** The maximum number of open connections. Each connection uses a local port and several threads. */
@@ -49,6 +52,7 @@ public final class ConnectionCache<W extends Closeable> implements AutoCloseable
             return Optional.empty();
         }
         Optional<W> known = Optional.ofNullable(connections.get(pod))
+                .filter(cached -> !isIdle(cached))
                 .map(CachedConnection::connection)
                 .filter(usable);
         if (known.isEmpty()) {
@@ -73,12 +77,16 @@ public final class ConnectionCache<W extends Closeable> implements AutoCloseable
         List<W> idle = new ArrayList<>();
         while (all.hasNext()) {
             CachedConnection<W> one = all.next();
-            if (nanoTime.getAsLong() - one.at() > IDLE.toNanos()) {
+            if (isIdle(one)) {
                 all.remove();
                 idle.add(one.connection());
             }
         }
         idle.forEach(ConnectionCache::end);
+    }
+
+    private boolean isIdle(CachedConnection<W> cached) {
+        return nanoTime.getAsLong() - cached.at() > IDLE.toNanos();
     }
 
     private static void end(Closeable connection) {

@@ -50,6 +50,14 @@ class ConnectionCacheTest {
     }
 
     @Test
+    void connection_idleButNotYetClosed_isReplaced() {
+        ask("a");
+        now.addAndGet(ConnectionCache.IDLE.toNanos() + 1);
+        assertThat(ask("a")).contains(opened.get(1));
+        assertThat(left()).containsExactly(opened.get(1));
+    }
+
+    @Test
     void closeIdle_unusedConnection_isClosed() {
         ask("gone");
         now.addAndGet(ConnectionCache.IDLE.toNanos());
