@@ -226,8 +226,11 @@ public final class FabricPods implements Pods {
 
     @Override
     public void writeWithoutLease(String pod, TenantPki authorities, List<TenantObject> objects) {
-        PodConnection connection = requireConnection(pod, authorities);
-        connection.tenant.write(connection.health.url("/"), objects);
+        for (TenantObject object : objects) {
+            // Ask for the connection each time, so that it does not count as idle while a long list is written.
+            PodConnection connection = requireConnection(pod, authorities);
+            connection.tenant.write(connection.health.url("/"), List.of(object));
+        }
     }
 
     @Override
