@@ -62,7 +62,7 @@ final class ApiServerConfig {
     /**
      * With kine, the API server's own informers must not use streaming lists. Those wait for the watch cache, which
      * asks kine for its progress. After another replica has written, kine can report an old revision until its own next
-     * write. An API server cannot write before its informers have synced, so it would never become ready.
+     * write. An API server cannot write before its informers have synced, so it could wait for ever.
      */
     private Map<String, Boolean> presetGates() {
         return usesKine() && input.revision() >= INFORMERS_LIST ? Map.of("WatchListClient", false) : Map.of();
