@@ -1,14 +1,14 @@
 ---
 outcome: "PASSED"
-commit: "7bbbfee3"
-inputs: "900a01b00172a145"
+commit: "d643e66a"
+inputs: "4c2a8ebeb490757c"
 date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 163
+seconds: 204
 figures:
 - "in two tenants a node joined, and DNS, `exec` and a client certificate through\
   \ Service `kubernetes` worked"
 - "each of 5 tenants accepted only its own client"
-- "during a rollout, 0 of 430 requests failed"
+- "during a rollout, 0 of 556 requests failed"
 - "the plan refused a port of another namespace"
 problems: []

@@ -1,10 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "3d315d45"
-inputs: "unknown"
-date: "2026-12-20"
+commit: "d643e66a"
+inputs: "b38623c5b83ed504"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 360
 figures:
-- "100,015 writes, each listed through another replica: 0 stale; 38/s; slowest 6300 ms; 367 calls made again, the database crashed twice"
+- "all 20,015 writes were visible in the next list through another replica, at 68\
+  \ writes/s; the slowest list took 3464 ms; 236 calls were retried; the database\
+  \ crashed twice during the run"
 problems: []

@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "86c10f2f"
-inputs: "33da00a90f6fc2e5"
-date: "2026-12-27"
+commit: "d643e66a"
+inputs: "c78e225e423ea489"
+date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 394
+seconds: 411
 figures:
-- "during 3 renewals on 3 replicas, 0 of 6277 requests failed on new connections and\
-  \ 0 of 3139 on long-lived ones"
+- "during 3 renewals on 3 replicas, 0 of 6419 requests failed on new connections and\
+  \ 0 of 3210 on long-lived ones"
 problems: []
