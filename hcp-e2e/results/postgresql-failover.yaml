@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "d643e66a"
-inputs: "864db851117b17af"
+commit: "1f34c98d"
+inputs: "762a106fca577fad"
 date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 110
+seconds: 107
 figures:
-- "writes succeeded again after 2 s, and all watches had all events after 29 s; kine\
+- "writes succeeded again after 2 s, and all watches had all events after 30 s; kine\
   \ restarted 1 times"
-- "writes succeeded 2 s after new sessions were writable again"
+- "writes succeeded 1 s after new sessions were writable again"
 problems: []

@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "d643e66a"
-inputs: "718d9dd2a3286181"
+commit: "1f34c98d"
+inputs: "f85dc9c7e79e435a"
 date: "2026-12-31"
 hardware: "2 cores, 24 GiB"
-seconds: 75
+seconds: 71
 figures:
-- "the API returned errors while PostgreSQL was frozen for 60 s; writes resumed 0.3\
-  \ s after that outage and 0.8 s after a crash; all 308 acknowledged objects were\
+- "the API returned errors while PostgreSQL was frozen for 60 s; writes resumed 0.2\
+  \ s after that outage and 0.7 s after a crash; all 342 acknowledged objects were\
   \ present"
 problems: []
