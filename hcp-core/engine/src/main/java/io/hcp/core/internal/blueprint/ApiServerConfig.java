@@ -65,11 +65,7 @@ final class ApiServerConfig {
      * write. An API server cannot write before its informers have synced, so it could wait for ever.
      */
     private Map<String, Boolean> presetGates() {
-        return usesKine() && input.revision() >= INFORMERS_LIST ? Map.of("WatchListClient", false) : Map.of();
-    }
-
-    private boolean usesKine() {
-        return input.store().filter(StoreAddress::sql).isPresent();
+        return input.usesKine() && input.revision() >= INFORMERS_LIST ? Map.of("WatchListClient", false) : Map.of();
     }
 
     private List<String> namedCertificates() {
@@ -145,7 +141,7 @@ final class ApiServerConfig {
      * Configures the connections to the datastore, kubelets and aggregated API servers, with their client certificates.
      */
     private void connect() {
-        if (usesKine()) {
+        if (input.usesKine()) {
             // No TLS is needed, because only the API server can open this socket.
             flags.set("etcd-servers", KineConfig.socket(input));
         } else {

@@ -74,7 +74,7 @@ public record Blueprint(Map<Component, ComponentBlueprint> components, int revis
         if (input.store().isEmpty()) {
             desired.add(Component.ETCD);
         }
-        if (input.store().filter(StoreAddress::sql).isPresent()) {
+        if (input.usesKine()) {
             desired.add(Component.KINE);
         }
         if (input.tenant().addons().konnectivity()) {

@@ -53,6 +53,10 @@ public record BlueprintInput(
         return new BlueprintInput(tenant, release, ports, encryption, layout, revision, topology, Optional.of(shared));
     }
 
+    boolean usesKine() {
+        return store.filter(StoreAddress::sql).isPresent();
+    }
+
     String version() {
         return tenant.kubernetesVersion().toString();
     }
