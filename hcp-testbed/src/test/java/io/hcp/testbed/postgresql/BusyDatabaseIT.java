@@ -8,10 +8,8 @@ import io.fabric8.kubernetes.client.Watcher;
 import io.fabric8.kubernetes.client.Watcher.Action;
 import io.fabric8.kubernetes.client.WatcherException;
 import io.hcp.api.ControlPlane;
-import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
-import io.hcp.testbed.Programs;
 import io.hcp.testbed.local.RealStore;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,12 +33,7 @@ class BusyDatabaseIT {
                         o -> o.dataDirectory(data).postgresql(new JdbcPostgresqlConnector()))) {
             hcp.apply(server.describe((secret, entry, text) -> RealStore.write(data, secret, entry, text)));
             try {
-                ControlPlane acme = hcp.apply(TenantControlPlane.builder()
-                                .name("acme")
-                                .kubernetesVersion(Programs.KUBERNETES_VERSION)
-                                .dataStore(d -> d.name(PostgresServer.NAME))
-                                .build())
-                        .awaitReady(LIMIT);
+                ControlPlane acme = hcp.apply(PostgresServer.tenant("acme")).awaitReady(LIMIT);
                 hcp.hibernate("acme").operation().orElseThrow().await(LIMIT);
 
                 try (KineProcess other =

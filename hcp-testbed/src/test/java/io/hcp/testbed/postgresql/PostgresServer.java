@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.hcp.api.model.DataStore;
+import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.postgresql.PostgresqlAddress;
 import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.Credential;
+import io.hcp.testbed.local.LocalTestbed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -267,6 +269,11 @@ public final class PostgresServer implements AutoCloseable {
 
     public PostgresqlClient administrator() {
         return new JdbcPostgresqlConnector().connect(as(ADMINISTRATOR));
+    }
+
+    /** Returns the spec of a tenant that stores its data in the DataStore {@link #NAME}. */
+    public static TenantControlPlane tenant(String name) {
+        return LocalTestbed.describe(name).withDataStore(store -> store.name(NAME));
     }
 
     /** Writes secrets where a backend reads them. */

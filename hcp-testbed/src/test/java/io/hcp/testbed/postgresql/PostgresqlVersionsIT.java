@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.hcp.api.ControlPlane;
 import io.hcp.api.model.Component;
-import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotKey;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
-import io.hcp.testbed.Programs;
 import io.hcp.testbed.local.RealStore;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -40,12 +38,7 @@ class PostgresqlVersionsIT {
                         o -> o.dataDirectory(data).postgresql(new JdbcPostgresqlConnector()))) {
             hcp.apply(server.describe(secrets));
             try {
-                ControlPlane acme = hcp.apply(TenantControlPlane.builder()
-                                .name("acme")
-                                .kubernetesVersion(Programs.KUBERNETES_VERSION)
-                                .dataStore(d -> d.name(PostgresServer.NAME))
-                                .build())
-                        .awaitReady(LIMIT);
+                ControlPlane acme = hcp.apply(PostgresServer.tenant("acme")).awaitReady(LIMIT);
                 String id = acme.spec().tenantId().orElseThrow();
                 String logins = "SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname LIKE '" + id + "%'";
                 assertThat(write(acme, "certificate")).contains("certificate");

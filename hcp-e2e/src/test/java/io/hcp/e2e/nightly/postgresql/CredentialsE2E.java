@@ -11,7 +11,6 @@ import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.PostgresqlLogin;
 import io.hcp.api.model.SharedPostgresql;
-import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
@@ -29,7 +28,6 @@ import io.hcp.e2e.support.postgresql.PostgresImage;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.Credential;
-import io.hcp.testbed.Programs;
 import io.hcp.testbed.cluster.NamespaceSecrets;
 import io.hcp.testbed.postgresql.PasswordSecrets;
 import io.hcp.testbed.postgresql.PostgresServer;
@@ -211,12 +209,7 @@ class CredentialsE2E {
                 KubernetesBackend.using(under()).inNamespace(namespace).postgresql(new JdbcPostgresqlConnector()))) {
             hcp.install();
             hcp.apply(certificates);
-            ControlPlane tenant = hcp.apply(TenantControlPlane.builder()
-                            .name("acme")
-                            .kubernetesVersion(Programs.KUBERNETES_VERSION)
-                            .dataStore(data -> data.name(PostgresServer.NAME))
-                            .build())
-                    .awaitReady(LIMIT);
+            ControlPlane tenant = hcp.apply(PostgresServer.tenant("acme")).awaitReady(LIMIT);
             LoadResult rotations;
             LoadResult failover;
             try (Load load = Load.start(
