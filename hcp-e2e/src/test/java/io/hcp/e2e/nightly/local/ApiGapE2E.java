@@ -11,6 +11,7 @@ import io.hcp.api.model.Component;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.component.Program;
 import io.hcp.core.internal.time.Time;
 import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
@@ -20,6 +21,7 @@ import io.hcp.pki.CertificateTemplate;
 import io.hcp.pki.PkiDirectory;
 import io.hcp.pki.TenantPki;
 import io.hcp.pki.TlsContexts;
+import io.hcp.testbed.Programs;
 import io.hcp.testbed.fields.FieldSample;
 import io.hcp.testbed.fields.FieldSamples;
 import io.hcp.testbed.local.LocalTestbed;
@@ -35,6 +37,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -189,16 +192,23 @@ class ApiGapE2E {
             return Optional.empty();
         }
         assertThat(plan.get().changes()).as(sample.path()).isNotEmpty();
+        provideBinaries(plan.get().wanted());
         URI before = tenant.endpoint();
         try (ApiProber prober =
                 new ApiProber(administrator(), endpoints(before, plan.get().wanted()))) {
-            // Another version's binaries may first have to be built, while the API still answers.
-            hcp.apply(plan.get()).awaitReady(sample.path().equals(VERSION) ? LIMIT : SOON);
+            hcp.apply(plan.get()).awaitReady(SOON);
             prober.awaitAnswers();
             Row row = new Row(sample.path(), effect(plan.get()), plan.get().apiGap(), prober.gap(), prober.failures());
             System.out.println(row);
             return Optional.of(row);
         }
+    }
+
+    /** Builds the binaries of another version, which takes longer than a change may. */
+    private static void provideBinaries(TenantControlPlane spec) {
+        Programs.provide(Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
+                .map(name -> new Program(name, spec.kubernetesVersion().toString()))
+                .toList());
     }
 
     private static Optional<Plan> plan(HostedControlPlanes hcp, TenantControlPlane desired) {
