@@ -311,6 +311,11 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.3</version>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -486,6 +491,7 @@
         <enforcer.skip>true</enforcer.skip>
         <japicmp.skip>true</japicmp.skip>
         <maven.test.skip>true</maven.test.skip>
+        <skipITs>true</skipITs>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
