@@ -73,7 +73,7 @@ final class KmsPlugin {
         return counts;
     }
 
-    /** Builds the plugin with the Go dependencies of the Kubernetes release. */
+    /** Builds the plugin with the dependencies and flags of the Kubernetes release, to reuse its compiled packages. */
     private static Path build(Path directory) throws IOException {
         for (String file : List.of("go.mod", "go.sum")) {
             copy(
@@ -85,7 +85,16 @@ final class KmsPlugin {
         String unused = CommandLine.run(
                         LIMIT,
                         Map.of("CGO_ENABLED", "0"),
-                        List.of("go", "build", "-C", directory.toString(), "-trimpath", "-o", program.toString(), "."))
+                        List.of(
+                                "go",
+                                "build",
+                                "-C",
+                                directory.toString(),
+                                "-trimpath",
+                                "-gcflags=all=-dwarf=false",
+                                "-o",
+                                program.toString(),
+                                "."))
                 .orThrow();
         return program;
     }

@@ -16,6 +16,9 @@ record Recipe(Family family, String version) {
     private static final String CLOUDNATIVE_PG = "github.com/cloudnative-pg/cloudnative-pg";
     private static final String VERSION_PACKAGE = "k8s.io/component-base/version.";
 
+    /** The linker drops the debug information ({@code -w}), so the compiler need not spend time on it. */
+    private static final String NO_DEBUG_INFO = "-gcflags=all=-dwarf=false";
+
     static Optional<Recipe> of(Program program) {
         Family family = program.family();
         return family.recipeVersions().contains(program.version())
@@ -52,8 +55,8 @@ record Recipe(Family family, String version) {
     /** Returns the {@code go} arguments that build the binaries into {@code output}. */
     List<String> arguments(Path output, Collection<Program> programs) {
         String target = output + "/";
-        Stream<String> options =
-                Stream.of("build", "-v", "-mod=readonly", "-trimpath", "-ldflags", linkerFlags(), "-o", target);
+        Stream<String> options = Stream.of(
+                "build", "-v", "-mod=readonly", "-trimpath", NO_DEBUG_INFO, "-ldflags", linkerFlags(), "-o", target);
         return Stream.concat(options, programs.stream().map(Recipe::goPackage)).toList();
     }
 

@@ -56,6 +56,7 @@ class GoBuildSourceTest {
                         "-v",
                         "-mod=readonly",
                         "-trimpath",
+                        "-gcflags=all=-dwarf=false",
                         "-ldflags",
                         "-s -w -X k8s.io/component-base/version.gitVersion=v1.36.3"
                                 + " -X k8s.io/component-base/version.gitMajor=1"
