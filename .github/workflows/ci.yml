@@ -90,11 +90,14 @@ jobs:
           - rollouts
           - keys
           - workers
+          - addresses
           - shared-etcd
           - postgresql
+          - moves
           - backup
           - operator
           - crashes
+          - cluster-api
           - embedding
           - cost
           - nightly
