@@ -8,9 +8,11 @@ import io.hcp.api.ControlPlane;
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
 import io.hcp.api.model.Component;
+import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
+import io.hcp.core.internal.catalog.ReleaseCatalog;
 import io.hcp.core.internal.component.Program;
 import io.hcp.core.internal.time.Time;
 import io.hcp.e2e.runner.Bounds;
@@ -37,7 +39,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -192,7 +193,9 @@ class ApiGapE2E {
             return Optional.empty();
         }
         assertThat(plan.get().changes()).as(sample.path()).isNotEmpty();
-        provideBinaries(plan.get().wanted());
+        if (sample.path().equals(VERSION)) {
+            provideBinaries(plan.get().wanted().kubernetesVersion());
+        }
         URI before = tenant.endpoint();
         try (ApiProber prober =
                 new ApiProber(administrator(), endpoints(before, plan.get().wanted()))) {
@@ -205,10 +208,13 @@ class ApiGapE2E {
     }
 
     /** Builds the binaries of another version, which takes longer than a change may. */
-    private static void provideBinaries(TenantControlPlane spec) {
-        Programs.provide(Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
-                .map(name -> new Program(name, spec.kubernetesVersion().toString()))
-                .toList());
+    private static void provideBinaries(KubernetesVersion version) {
+        String etcd = ReleaseCatalog.bundled().find(version).orElseThrow().etcdVersion();
+        Programs.provide(List.of(
+                new Program("etcd", etcd),
+                new Program("kube-apiserver", version.toString()),
+                new Program("kube-controller-manager", version.toString()),
+                new Program("kube-scheduler", version.toString())));
     }
 
     private static Optional<Plan> plan(HostedControlPlanes hcp, TenantControlPlane desired) {
