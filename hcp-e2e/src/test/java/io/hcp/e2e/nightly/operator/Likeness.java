@@ -6,7 +6,6 @@ import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -20,11 +19,13 @@ final class Likeness {
 
     private Likeness() {}
 
-    static SortedMap<String, String> of(List<HasMetadata> objects) {
-        SortedMap<String, String> likeness = new TreeMap<>();
-        objects.forEach(object ->
-                likeness.put(object.getKind() + " " + object.getMetadata().getName(), text(object)));
-        return likeness;
+    /** Returns one line for each object. Names are normalized too, because some contain a digest of generated keys. */
+    static List<String> of(List<HasMetadata> objects) {
+        return objects.stream()
+                .map(object -> object.getKind() + " " + object.getMetadata().getName() + " " + text(object))
+                .map(line -> line.replaceAll(GENERATED, "#"))
+                .sorted()
+                .toList();
     }
 
     private static String text(HasMetadata object) {
@@ -41,7 +42,7 @@ final class Likeness {
         } else {
             kept.put("spec", spec(object));
         }
-        return JSON.asJson(kept).replaceAll(GENERATED, "#");
+        return JSON.asJson(kept);
     }
 
     private static Object spec(HasMetadata object) {

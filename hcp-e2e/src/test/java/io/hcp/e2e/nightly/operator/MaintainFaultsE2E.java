@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
-import java.util.SortedMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -107,7 +106,7 @@ class MaintainFaultsE2E {
             long met,
             Duration troubled,
             Duration late,
-            SortedMap<String, String> objects) {}
+            List<String> objects) {}
 
     /**
      * Returns the allowed number of requests. A failed request is retried, and the retry can fail too. A failure during
@@ -161,7 +160,7 @@ class MaintainFaultsE2E {
                     run.troubled().toSeconds(),
                     run.met(),
                     run.late().toMillis() / 1e3));
-            assertThat(run.objects()).containsExactlyEntriesOf(good.objects());
+            assertThat(run.objects()).containsExactlyElementsOf(good.objects());
             assertThat((double) run.requests()).isLessThanOrEqualTo(mostRequests(good));
             assertThat((double) run.watches()).isLessThanOrEqualTo(mostWatches(good, run));
         }
@@ -195,7 +194,7 @@ class MaintainFaultsE2E {
             api.begin(Trouble.NONE, 0);
             Duration troubled = Duration.between(begun, Instant.now());
             Duration late = awaitWell();
-            SortedMap<String, String> objects = Likeness.of(plain.objects());
+            List<String> objects = Likeness.of(plain.objects());
             Instant ending = Instant.now();
             api.begin(trouble, SHARE);
             TENANTS.forEach(plain::delete);
@@ -293,7 +292,7 @@ class MaintainFaultsE2E {
                 .toList();
     }
 
-    private static Run judged(List<Asked> asked, Duration troubled, Duration late, SortedMap<String, String> objects) {
+    private static Run judged(List<Asked> asked, Duration troubled, Duration late, List<String> objects) {
         List<String> work = asked.stream()
                 .map(Asked::what)
                 .filter(what -> !what.matches(BESIDE))
