@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "3b264b57"
-inputs: "261710850884bf9a"
-date: "2026-12-26"
+commit: "06296a0a"
+inputs: "790d11e1ce5a9500"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 55
+seconds: 75
 figures:
-- "tenant 60 is let in with 11 requests as tenant 5, in 0.80 of the time; 99 of 100\
-  \ changes of a tenant take at most 40 ms alone, and 75 ms beside one that makes\
-  \ 44132 writes in that time"
+- "admitting tenant number 60 took 11 etcd requests, the same as number 5, and 0.87\
+  \ times as long; the p99 latency of a tenant's updates was 57 ms alone, and 96 ms\
+  \ while another tenant made 34839 writes"
 problems: []

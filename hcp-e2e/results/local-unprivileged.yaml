@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "26aafabc"
-inputs: "10dff3a2c6524757"
-date: "2026-12-31"
+commit: "06296a0a"
+inputs: "e1613e0c31ed7c19"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 8
+seconds: 15
 figures:
 - "a tenant became ready as uid 65534, and left no process behind"
 problems: []

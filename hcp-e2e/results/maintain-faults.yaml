@@ -1,10 +1,13 @@
 ---
-outcome: "PASSED"
-commit: "ad5fba06"
-inputs: "unknown"
-date: "2026-12-17"
+outcome: "FAILED"
+commit: "06296a0a"
+inputs: "a9db86df6024fff2"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 0
-figures:
-- "8 classes of faults converge, with 1.43 of the requests at most"
-problems: []
+seconds: 75
+figures: []
+problems:
+- "Failed: `maintain_unreliableConnection_convergesWithBoundedRequests`: Expecting\
+  \ actual: {\"Deployment t0\"=\"{\"annotations\":{},\"finalizers\":[],\"labels\"\
+  :{\"app.kubernetes.io/component\":\"control-plane\",\"app.kubernetes.io/managed-by\"\
+  :\"hcp\",\"hcp.io/tenant\":\"t0\"},\"owners\":1,\"spe..."

@@ -1,11 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "954b7627"
-inputs: "8d4dd941484e334e"
-date: "2026-12-26"
+commit: "06296a0a"
+inputs: "5b4c228e34c85dcb"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 66
+seconds: 97
 figures:
-- "RSA-2048 0.37 of openssl's keys, 1.37 of kubeadm"
-- "ECDSA-P256 0.27 of openssl's keys (0.76 without process starts), 0.55 of kubeadm"
+- "RSA-2048 certificates took 0.36 times as long as openssl generating only the keys,\
+  \ and 1.29 times as long as kubeadm"
+- "ECDSA-P256 certificates took 0.19 times as long as openssl generating only the\
+  \ keys (0.48 without openssl's startup time), and 0.44 times as long as kubeadm"
 problems: []

@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "7bbbfee3"
-inputs: "7256b3e9fd18cde4"
-date: "2026-12-31"
+commit: "06296a0a"
+inputs: "4411d7e7f0f8eb55"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 29
+seconds: 56
 figures:
-- "3 tenants on an etcd with 3 members served again 5.2 s after the restore began,\
+- "3 tenants on an etcd with 3 members served again 8.1 s after the restore began,\
   \ each with its 200 objects; earlier watches got 410 Gone, which makes clients list\
   \ again"
 problems: []

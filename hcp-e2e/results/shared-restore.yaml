@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "7bbbfee3"
-inputs: "0ca1285ef72c390b"
-date: "2026-12-31"
+commit: "06296a0a"
+inputs: "e0ff93c1418bda0a"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 30
+seconds: 48
 figures:
-- "restoring one tenant's 1000 objects in an etcd with 3 members took 7 s; 2 other\
-  \ tenants made 1442 writes meanwhile, and none failed or was lost; a snapshot of\
+- "restoring one tenant's 1000 objects in an etcd with 3 members took 11 s; 2 other\
+  \ tenants made 1308 writes meanwhile, and none failed or was lost; a snapshot of\
   \ the whole etcd was uploaded, downloaded and verified"
 problems: []

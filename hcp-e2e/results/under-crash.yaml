@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "7eb4143d"
-inputs: "unknown"
-date: "2026-11-23"
+commit: "06296a0a"
+inputs: "0b18b3d51c53ad00"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 97
 figures:
-- "94 things gone 4.4 s after kill -9; the next start removes what is left"
+- "all 94 host resources of the cluster were removed 0.8 s after SIGKILL"
+- "when the cleanup process was killed too, the next start removed the leftovers"
 problems: []
