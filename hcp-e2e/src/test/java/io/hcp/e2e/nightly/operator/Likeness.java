@@ -19,7 +19,7 @@ final class Likeness {
 
     private Likeness() {}
 
-    /** Returns one line for each object. Names are normalized too, because some contain a digest of generated keys. */
+    /** Returns one line for each object. Names are normalized too, because some contain a digest of the address. */
     static List<String> of(List<HasMetadata> objects) {
         return objects.stream()
                 .map(object -> object.getKind() + " " + object.getMetadata().getName() + " " + text(object))
