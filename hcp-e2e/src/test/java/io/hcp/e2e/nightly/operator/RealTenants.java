@@ -15,6 +15,7 @@ import io.hcp.core.internal.cluster.gateway.Endpoints;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.tenant.TenantClient;
+import io.hcp.core.internal.usage.StoredSize;
 import io.hcp.pki.TenantPki;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.fake.FakeUnderCluster;
@@ -124,18 +125,42 @@ final class RealTenants implements AutoCloseable {
                 cluster.pods(),
                 "write",
                 arguments -> write((String) arguments[1], (TenantPki) arguments[2], (List<?>) arguments[3]));
-        Endpoints real = new BriefConnections(Clock.systemUTC());
-        Endpoints endpoints = (server, authorities, paths) -> {
-            List<Endpoints.HttpAnswer> responses =
-                    real.read(URI.create("https://" + LOCAL + ":" + server.getPort()), authorities, paths);
-            reads.add(new Read(at(server.getPort()), world.time().instant(), responses.size()));
-            return responses;
-        };
+        Endpoints endpoints = new CountingEndpoints(world);
         return instead(
                 UnderCluster.class,
                 instead(UnderCluster.class, cluster, "pods", arguments -> pods),
                 "endpoints",
                 arguments -> endpoints);
+    }
+
+    /** Sends the requests of probes to the real tenants, and counts them. */
+    private final class CountingEndpoints implements Endpoints {
+        private final Endpoints real = new BriefConnections(Clock.systemUTC());
+        private final UnderWorld world;
+
+        CountingEndpoints(UnderWorld world) {
+            this.world = world;
+        }
+
+        @Override
+        public List<HttpAnswer> read(URI server, TenantPki authorities, List<String> paths) {
+            List<HttpAnswer> responses = real.read(onLoopback(server), authorities, paths);
+            reads.add(new Read(at(server.getPort()), world.time().instant(), responses.size()));
+            return responses;
+        }
+
+        /** The request for the metrics ends a probe, so it counts for the tenant's last one. */
+        @Override
+        public StoredSize stored(URI server, TenantPki authorities) {
+            int last = reads.stream().map(Read::tenant).toList().lastIndexOf(at(server.getPort()));
+            Read probe = reads.get(last);
+            reads.set(last, new Read(probe.tenant(), probe.at(), probe.requests() + 1));
+            return real.stored(onLoopback(server), authorities);
+        }
+
+        private static URI onLoopback(URI server) {
+            return URI.create("https://" + LOCAL + ":" + server.getPort());
+        }
     }
 
     private interface Call {
