@@ -7,6 +7,8 @@ import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaimBuilder;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -23,6 +25,9 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Models;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.DataRecord;
+import io.hcp.core.internal.cluster.record.KeyProgress;
+import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
@@ -47,7 +52,6 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Stores the objects of ready tenants without running any pods, since real controllers and pods would take far too long
@@ -112,16 +116,23 @@ public record StoredFleet(KubernetesClient client, String namespace) {
                         objects.controlPlane().budget(),
                         objects.controlPlane().deployment())
                 .forEach(this::apply);
-        // No controller runs that would set observedGeneration.
-        String observed = "{\"status\": {\"observedGeneration\": 1}}";
-        Stream.<HasMetadata>of(
-                        objects.etcd().statefulSet(), objects.controlPlane().deployment())
-                .forEach(workload -> client.resource(workload)
-                        .inNamespace(namespace)
-                        .subresource("status")
-                        .patch(PatchContext.of(PatchType.JSON_MERGE), observed));
+        StatefulSet etcd = objects.etcd().statefulSet();
+        Deployment controlPlane = objects.controlPlane().deployment();
+        reportReady(etcd, etcd.getSpec().getReplicas());
+        reportReady(controlPlane, controlPlane.getSpec().getReplicas());
         resource.setAdditionalProperty("status", status(resource, server, claim(objects), certificates));
         var unused = client.resource(resource).updateStatus();
+    }
+
+    /** Writes the status that the workload's controller would write. */
+    private void reportReady(HasMetadata workload, int replicas) {
+        String status = """
+                {"status": {"observedGeneration": 1, "replicas": %1$d, "updatedReplicas": %1$d,
+                            "readyReplicas": %1$d, "availableReplicas": %1$d}}""".formatted(replicas);
+        var unused = client.resource(workload)
+                .inNamespace(namespace)
+                .subresource("status")
+                .patch(PatchContext.of(PatchType.JSON_MERGE), status);
     }
 
     private static OwnerReference owner(GenericKubernetesResource resource) {
@@ -153,8 +164,9 @@ public record StoredFleet(KubernetesClient client, String namespace) {
         List<Secret> made = new ArrayList<>();
         for (Authority authority : Authority.values()) {
             var credential = pki.authority(authority).credential();
-            made.add(objects.secrets()
-                    .authority(names.authority(authority), credential.certificatePem(), credential.keyPem()));
+            Secret secret = objects.secrets()
+                    .authority(names.authority(authority), credential.certificatePem(), credential.keyPem());
+            made.add(authority == Authority.CLUSTER ? withDataRecord(secret, tenant) : secret);
         }
         made.add(objects.secrets()
                 .authority(
@@ -169,6 +181,23 @@ public record StoredFleet(KubernetesClient client, String namespace) {
         PodFiles given = present.issuing(present.outdated());
         given.render(objects, server).forEach(this::apply);
         return given.certificateInventory();
+    }
+
+    private static Secret withDataRecord(Secret clusterCa, TenantControlPlane tenant) {
+        RecordAnnotation state = new RecordAnnotation(
+                Blueprint.RENDER_REVISION,
+                Optional.of(tenant.kubernetesVersion()),
+                EncryptionState.NONE,
+                Optional.empty());
+        DataRecord record = DataRecord.first(tenant.tenantId().orElseThrow(), state, KeyProgress.NONE)
+                .withVersion(tenant.kubernetesVersion())
+                .withCounter(1);
+        return clusterCa
+                .edit()
+                .editMetadata()
+                .addToAnnotations(DataRecord.ANNOTATION, record.text())
+                .endMetadata()
+                .build();
     }
 
     private void apply(HasMetadata object) {
