@@ -1,13 +1,11 @@
 ---
-outcome: "FAILED"
-commit: "06296a0a"
-inputs: "a9db86df6024fff2"
+outcome: "PASSED"
+commit: "c3bee909"
+inputs: "503e501d6ec9c0d1"
 date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 75
-figures: []
-problems:
-- "Failed: `maintain_unreliableConnection_convergesWithBoundedRequests`: Expecting\
-  \ actual: {\"Deployment t0\"=\"{\"annotations\":{},\"finalizers\":[],\"labels\"\
-  :{\"app.kubernetes.io/component\":\"control-plane\",\"app.kubernetes.io/managed-by\"\
-  :\"hcp\",\"hcp.io/tenant\":\"t0\"},\"owners\":1,\"spe..."
+seconds: 335
+figures:
+- "the tenants converged under each of 8 kinds of fault, with at most 1.81 times the\
+  \ requests of a run without faults"
+problems: []
