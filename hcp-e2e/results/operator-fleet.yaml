@@ -1,10 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "6c458c50"
-inputs: "unknown"
-date: "2026-12-25"
+commit: "1ec125de"
+inputs: "d11ad7e7d4108b15"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 428
 figures:
-- "300 tenants without pods in 3 namespaces: 2.0 requests/s at rest, at most 332 MiB resident; the instance killed, a second one had repaired 15 tenants after 57 s"
+- "with 300 idle tenants without pods in 3 namespaces, the operator sent 2.0 requests/s\
+  \ and used at most 396 MiB of resident memory; after it was killed, a second instance\
+  \ repaired 15 tenants within 12 s"
 problems: []
