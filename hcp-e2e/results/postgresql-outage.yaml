@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "1f34c98d"
-inputs: "f85dc9c7e79e435a"
-date: "2026-12-31"
+commit: "2d76fde8"
+inputs: "507a28466b45daff"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 71
+seconds: 77
 figures:
-- "the API returned errors while PostgreSQL was frozen for 60 s; writes resumed 0.2\
-  \ s after that outage and 0.7 s after a crash; all 342 acknowledged objects were\
+- "the API returned errors while PostgreSQL was frozen for 60 s; writes resumed 0.4\
+  \ s after that outage and 0.9 s after a crash; all 348 acknowledged objects were\
   \ present"
 problems: []
