@@ -1,10 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "dd20f215"
-inputs: "unknown"
-date: "2026-11-23"
+commit: "6cb890de"
+inputs: "531c4bfe97550a09"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 722
 figures:
-- "warm start 22.2 s; 40 pods on 4 nodes for 10 minutes: 0 restarts; 112 of 112 requests answered; removed in 10.2 s, 0 left behind"
+- "the cluster started in 46.6 s with cached images; 40 pods ran on 4 nodes for 10\
+  \ minutes with 0 restarts; 119 of 119 requests succeeded; removing the cluster took\
+  \ 3.0 s and left nothing behind"
 problems: []

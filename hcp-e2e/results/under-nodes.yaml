@@ -1,10 +1,15 @@
 ---
 outcome: "PASSED"
-commit: "69625165"
-inputs: "unknown"
-date: "2026-11-23"
+commit: "6cb890de"
+inputs: "6a60e3fd48da05eb"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 278
 figures:
-- "a node is added in 2.1 s; DNS, ClusterIP, NodePort, LoadBalancer answer; cut off: noticed in 45 s, back in 1 s; frozen: noticed in 50 s, back in 10 s; killed: address moved in 1 s, noticed in 53 s, back in 75 s"
+- "adding a node took 1.8 s"
+- "a Service was reachable by DNS name, ClusterIP, NodePort and LoadBalancer"
+- "a disconnected node became NotReady after 41 s, and Ready 3 s after reconnecting"
+- "a frozen node became NotReady after 51 s, and Ready 11 s after thawing"
+- "a killed node's load balancer address moved after 4 s; the node became NotReady\
+  \ after 44 s, and ran a ready pod 70 s after its restart"
 problems: []

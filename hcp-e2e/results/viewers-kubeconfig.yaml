@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "8bc89b94"
-inputs: "unknown"
-date: "2026-11-23"
+commit: "6cb890de"
+inputs: "69979db61885930d"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 608
 figures:
-- "list pods: yes; list secrets, delete: no; refused after 599 s"
+- "the user could list pods, but not list Secrets or delete a ConfigMap; the kubeconfig\
+  \ was rejected after 600 s"
 problems: []
