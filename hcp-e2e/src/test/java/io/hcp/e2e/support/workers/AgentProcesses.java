@@ -69,7 +69,9 @@ public final class AgentProcesses implements AutoCloseable {
             Files.writeString(files.resolve("ca.crt"), authority(client));
             Files.writeString(files.resolve("token"), token(kubectl));
             Files.writeString(files.resolve("konnectivity"), token(kubectl, "--audience=system:konnectivity-server"));
-            String[] command = {"unshare", "--mount", "--pid", "--fork", "--kill-child", "bash", "-euc", START, "agents"
+            // Linux shares the CPU between sessions first. In this JVM's session, the agents would starve its threads.
+            String[] command = {
+                "setsid", "unshare", "--mount", "--pid", "--fork", "--kill-child", "bash", "-euc", START, "agents"
             };
             Path log = files.resolve("log");
             Process parent = new ProcessBuilder(Stream.concat(Stream.of(command), Stream.of(files.toString()))
