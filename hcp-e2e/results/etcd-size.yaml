@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "8b27e95a"
-inputs: "unknown"
-date: "2026-12-18"
+commit: "d992d83d"
+inputs: "37d107adf654a074"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 0
+seconds: 797
 figures:
-- "after 200000 updates and after as many again: own etcd 263 and 264 MiB, shared 263 and 264 MiB"
+- "after 200000 updates and after twice as many, a dedicated etcd held 264 and 264\
+  \ MiB, and a shared etcd 264 and 264 MiB"
 problems: []
