@@ -31,8 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
 
 /**
  * One HTTP/2 connection with a full TLS handshake and the health check of client-go: after 30 seconds without a frame it
@@ -58,7 +56,7 @@ final class Http2Connection {
 
     Http2Connection(EventLoopGroup threads, TenantAccess access) {
         this.access = access;
-        SslHandler tls = new SslHandler(engine(access));
+        SslHandler tls = new SslHandler(access.loadTls().newEngine(access.endpoint()));
         tls.setHandshakeTimeoutMillis(CONNECT_TIMEOUT.toMillis());
         channel = new Bootstrap()
                 .group(threads)
@@ -92,17 +90,6 @@ final class Http2Connection {
             retired = true;
             connected.completeExceptionally(new IOException(stage + ": " + cause));
         }
-    }
-
-    /** Without a port the JDK does not resume sessions, so the server's certificate is checked on each connection. */
-    private static SSLEngine engine(TenantAccess access) {
-        SSLEngine engine = access.tls().createSSLEngine(access.endpoint().getHost(), -1);
-        engine.setUseClientMode(true);
-        SSLParameters parameters = engine.getSSLParameters();
-        parameters.setApplicationProtocols(new String[] {"h2"});
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        engine.setSSLParameters(parameters);
-        return engine;
     }
 
     /** Returns whether new requests may use this connection. */

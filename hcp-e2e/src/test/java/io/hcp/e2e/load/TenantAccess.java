@@ -20,8 +20,9 @@ import javax.net.ssl.SSLSocket;
  * An administrator's HTTPS access to a tenant from outside the cluster.
  *
  * @param tls a context with the administrator's client certificate
+ * @param loadTls the same credentials for the connections of a {@link Load}
  */
-public record TenantAccess(SSLContext tls, URI endpoint) {
+public record TenantAccess(SSLContext tls, NativeTls loadTls, URI endpoint) {
     /** The time after which a request counts as failed. */
     static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -42,6 +43,7 @@ public record TenantAccess(SSLContext tls, URI endpoint) {
             String master = config.getMasterUrl();
             return new TenantAccess(
                     SSLUtils.sslContext(config),
+                    new NativeTls(config),
                     URI.create(master.endsWith("/") ? master.substring(0, master.length() - 1) : master));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("the kubeconfig cannot be used", e);
@@ -50,7 +52,7 @@ public record TenantAccess(SSLContext tls, URI endpoint) {
 
     /** Returns the same credentials for the API server at the given address. */
     public TenantAccess at(String address) {
-        return new TenantAccess(tls, URI.create("https://" + address + ":" + SERVER_PORT));
+        return new TenantAccess(tls, loadTls, URI.create("https://" + address + ":" + SERVER_PORT));
     }
 
     /** Sends a GET request, and returns the response body. */
