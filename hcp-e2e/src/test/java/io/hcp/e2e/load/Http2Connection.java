@@ -56,7 +56,7 @@ final class Http2Connection {
 
     Http2Connection(EventLoopGroup threads, TenantAccess access) {
         this.access = access;
-        SslHandler tls = new SslHandler(access.loadTls().newEngine(access.endpoint()));
+        SslHandler tls = access.loadTls().newHandler(access.endpoint());
         tls.setHandshakeTimeoutMillis(CONNECT_TIMEOUT.toMillis());
         channel = new Bootstrap()
                 .group(threads)
@@ -88,7 +88,9 @@ final class Http2Connection {
     private void failUnless(boolean success, String stage, Throwable cause) {
         if (!success) {
             retired = true;
-            connected.completeExceptionally(new IOException(stage + ": " + cause));
+            // BoringSSL reports why it rejected a certificate only in the nested exception.
+            Throwable reason = Objects.requireNonNullElse(cause.getCause(), cause);
+            connected.completeExceptionally(new IOException(stage + ": " + reason));
         }
     }
 

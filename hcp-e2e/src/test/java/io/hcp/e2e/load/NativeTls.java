@@ -7,6 +7,9 @@ import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
+import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.net.URI;
 import java.security.GeneralSecurityException;
@@ -14,8 +17,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Creates TLS engines for HTTP/2 with the BoringSSL that gRPC bundles. A load shares its cores with the cluster that it
- * tests. With the JDK's slower handshakes it falls behind its rate, and requests time out inside the client.
+ * Provides TLS for HTTP/2 with the BoringSSL that gRPC bundles. The load client shares its cores with the cluster that
+ * it tests. With the JDK's slower handshakes it falls behind its rate, and requests time out inside the client.
  */
 final class NativeTls {
     private final OpenSslContext context;
@@ -32,12 +35,19 @@ final class NativeTls {
         context.sessionContext().setSessionCacheEnabled(false);
     }
 
-    /** Returns an engine that performs a full handshake and verifies the server's name. */
-    SSLEngine newEngine(URI endpoint) {
+    /** Returns a handler that performs a full handshake and verifies the server's name. */
+    SslHandler newHandler(URI endpoint) {
         SSLEngine engine = context.newEngine(ByteBufAllocator.DEFAULT, endpoint.getHost(), endpoint.getPort());
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
         engine.setSSLParameters(parameters);
-        return engine;
+        return new SslHandler(engine) {
+            @Override
+            public void handlerRemoved0(ChannelHandlerContext removed) throws Exception {
+                super.handlerRemoved0(removed);
+                // Netty does not recognize the shaded engine as reference-counted, and would leak its native memory.
+                ReferenceCountUtil.release(engine);
+            }
+        };
     }
 }

@@ -69,7 +69,7 @@ public final class AgentProcesses implements AutoCloseable {
             Files.writeString(files.resolve("ca.crt"), authority(client));
             Files.writeString(files.resolve("token"), token(kubectl));
             Files.writeString(files.resolve("konnectivity"), token(kubectl, "--audience=system:konnectivity-server"));
-            // Linux shares the CPU between sessions first. In this JVM's session, the agents would starve its threads.
+            // With autogroup scheduling each session gets one share of the CPU. The agents must not use up this JVM's.
             String[] command = {
                 "setsid", "unshare", "--mount", "--pid", "--fork", "--kill-child", "bash", "-euc", START, "agents"
             };
