@@ -1,16 +1,16 @@
 ---
 outcome: "FAILED"
-commit: "c609d596"
-inputs: "76d8b34dd568e399"
+commit: "e30faae6"
+inputs: "c3fbd77e5c2e9cd1"
 date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 471
+seconds: 435
 figures:
 - "after an adoption and a hand-back, all 18 objects of Kamaji were unchanged"
-- "during the adoption, the hand-back and a second, confirmed adoption, 3041 of 16791\
-  \ requests failed on new connections and 103 of 3370 on long-lived ones (18 declined\
-  \ and sent again); clients waited at most 12212 ms"
+- "during the adoption, the hand-back and a second, confirmed adoption, 115 of 17475\
+  \ requests failed on new connections and 4 of 3496 on long-lived ones (1 declined\
+  \ and sent again); clients waited at most 3963 ms"
 problems:
 - "Failed: `recordedTenant_adoptedAndHandedBackUnderLoad_keepsServing`: [[NEW connection,\
-  \ second 45.7: java.util.concurrent.TimeoutException, NEW connection, second 45.8:\
-  \ java.util.concurrent.TimeoutException, NEW connection, second 45.9: java.util.concurrent.TimeoutExcep..."
+  \ second 47.3: java.util.concurrent.TimeoutException, NEW connection, second 47.3:\
+  \ java.util.concurrent.TimeoutException, NEW connection, second 47.4: java.util.concurrent.TimeoutExcep..."
