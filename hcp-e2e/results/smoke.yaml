@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "4317d2ff"
-inputs: "6a8e73f2b52d0f45"
+commit: "dc48bd1e"
+inputs: "158c52d08e201d59"
 date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 404
+seconds: 418
 figures:
-- "during the rollout, 0 of 661 requests failed on new connections and 0 of 661 on\
+- "during the rollout, 0 of 641 requests failed on new connections and 0 of 641 on\
   \ long-lived ones (1 declined and sent again)"
-- "all 68 acknowledged writes were stored and reached all watches"
+- "all 66 acknowledged writes were stored and reached all watches"
 problems: []
