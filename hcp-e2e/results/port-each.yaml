@@ -1,14 +1,14 @@
 ---
 outcome: "PASSED"
-commit: "c5698660"
-inputs: "e5e9088419d879db"
+commit: "dc48bd1e"
+inputs: "32ab3b39dc711ddf"
 date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 243
+seconds: 220
 figures:
 - "in two tenants a node joined, and DNS, `exec` and a client certificate through\
   \ Service `kubernetes` worked"
 - "each of 5 tenants accepted only its own client"
-- "during a rollout, 0 of 712 requests failed"
+- "during a rollout, 0 of 566 requests failed"
 - "the plan refused a port of another namespace"
 problems: []
