@@ -2,7 +2,6 @@ package io.hcp.testbed.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.hcp.api.Condition;
 import io.hcp.api.SharedDataStore;
@@ -16,6 +15,7 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.pki.Credential;
+import io.hcp.testbed.Prerequisite;
 import io.hcp.testbed.local.RealStore;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -156,7 +156,7 @@ class PostgresqlRemediesIT {
     /** An upgrade from PostgreSQL 15 leaves the roles of the first version like this. */
     @Test
     void remove_administratorLacksTheAdminOption_worksOnceItIsGranted(@TempDir Path data) throws Exception {
-        assumeTrue(server.version() >= 16, "before PostgreSQL 16, CREATEROLE needs no admin option");
+        Prerequisite.needs(server.version() >= 16, "before PostgreSQL 16, CREATEROLE needs no admin option");
         try (HostedControlPlanes hcp = local(data);
                 PostgresqlClient client = server.administrator()) {
             SharedDataStore store =
