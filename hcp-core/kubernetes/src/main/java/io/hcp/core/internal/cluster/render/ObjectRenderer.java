@@ -78,7 +78,8 @@ public record ObjectRenderer(TenantNames names, Optional<ClusterObject> owner) {
     }
 
     public ClusterObject service(TenantRecord tenant) {
-        return Models.tree(new ServiceObjects(metadata(), tenant.renderRevision()).api(tenant.spec()));
+        return Models.tree(
+                new ServiceObjects(metadata(), tenant.renderRevision()).api(tenant.spec(), ServicePortNames.of(owner)));
     }
 
     public ClusterObject tunnel(TenantRecord tenant) {

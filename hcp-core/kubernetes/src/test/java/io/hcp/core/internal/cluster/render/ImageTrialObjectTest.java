@@ -50,7 +50,10 @@ class ImageTrialObjectTest {
                 .containsEntry(ObjectMetadata.TENANT_LABEL, objects.tenant().name());
         for (Map<String, String> selector : List.of(
                 objects.services().etcd().getSpec().getSelector(),
-                objects.services().api(objects.tenant()).getSpec().getSelector(),
+                objects.services()
+                        .api(objects.tenant(), ServicePortNames.DEFAULT)
+                        .getSpec()
+                        .getSelector(),
                 objects.etcd().budget().getSpec().getSelector().getMatchLabels(),
                 objects.controlPlane().budget().getSpec().getSelector().getMatchLabels())) {
             assertThat(labels.entrySet().containsAll(selector.entrySet()))

@@ -93,7 +93,7 @@ class PerformanceProfilesTest {
 
         assertThat(ClusterTenants.objects(tenant)
                         .services()
-                        .api(tenant)
+                        .api(tenant, ServicePortNames.DEFAULT)
                         .getSpec()
                         .getExternalTrafficPolicy())
                 .isEqualTo("Local");
