@@ -56,7 +56,7 @@ final class Http2Connection {
 
     Http2Connection(EventLoopGroup threads, TenantAccess access) {
         this.access = access;
-        SslHandler tls = access.tls().newHandler(access.endpoint());
+        SslHandler tls = access.loadTls().newHandler(access.endpoint());
         tls.setHandshakeTimeoutMillis(CONNECT_TIMEOUT.toMillis());
         channel = new Bootstrap()
                 .group(threads)
@@ -89,8 +89,8 @@ final class Http2Connection {
         if (!success) {
             retired = true;
             // BoringSSL reports why it rejected a certificate only in the nested exception.
-            String nested = cause.getCause() == null ? "" : ", caused by " + cause.getCause();
-            connected.completeExceptionally(new IOException(stage + ": " + cause + nested));
+            Throwable reason = Objects.requireNonNullElse(cause.getCause(), cause);
+            connected.completeExceptionally(new IOException(stage + ": " + reason));
         }
     }
 

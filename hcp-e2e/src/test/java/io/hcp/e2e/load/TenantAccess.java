@@ -1,6 +1,7 @@
 package io.hcp.e2e.load;
 
 import io.fabric8.kubernetes.client.Config;
+import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.hcp.api.ControlPlane;
 import io.hcp.api.model.KubeconfigRequest;
 import io.hcp.core.internal.time.Time;
@@ -12,10 +13,16 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Arrays;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** An administrator's HTTPS access to a tenant from outside the cluster. */
-public record TenantAccess(ClientTls tls, URI endpoint) {
+/**
+ * An administrator's HTTPS access to a tenant from outside the cluster.
+ *
+ * @param tls a context with the administrator's client certificate
+ * @param loadTls the same credentials for the connections of a {@link Load}
+ */
+public record TenantAccess(SSLContext tls, NativeTls loadTls, URI endpoint) {
     /** The time after which a request counts as failed. */
     static final Duration LIMIT = Duration.ofSeconds(10);
 
@@ -35,7 +42,8 @@ public record TenantAccess(ClientTls tls, URI endpoint) {
         try {
             String master = config.getMasterUrl();
             return new TenantAccess(
-                    new ClientTls(config),
+                    SSLUtils.sslContext(config),
+                    new NativeTls(config),
                     URI.create(master.endsWith("/") ? master.substring(0, master.length() - 1) : master));
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("the kubeconfig cannot be used", e);
@@ -44,7 +52,7 @@ public record TenantAccess(ClientTls tls, URI endpoint) {
 
     /** Returns the same credentials for the API server at the given address. */
     public TenantAccess at(String address) {
-        return new TenantAccess(tls, URI.create("https://" + address + ":" + SERVER_PORT));
+        return new TenantAccess(tls, loadTls, URI.create("https://" + address + ":" + SERVER_PORT));
     }
 
     /** Sends a GET request, and returns the response body. */
@@ -91,8 +99,8 @@ public record TenantAccess(ClientTls tls, URI endpoint) {
             plain.connect(new InetSocketAddress(endpoint.getHost(), endpoint.getPort()), (int)
                     Time.min(limit, LIMIT).toMillis());
             stage = "TLS";
-            SSLSocket secure =
-                    (SSLSocket) tls.sockets().createSocket(plain, endpoint.getHost(), endpoint.getPort(), true);
+            SSLSocket secure = (SSLSocket)
+                    tls.getSocketFactory().createSocket(plain, endpoint.getHost(), endpoint.getPort(), true);
             secure.startHandshake();
             return secure;
         } catch (IOException e) {

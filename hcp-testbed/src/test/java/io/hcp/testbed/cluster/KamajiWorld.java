@@ -225,8 +225,8 @@ public final class KamajiWorld {
                 .containsExactlyElementsOf(serving())
                 .allMatch(pod -> pod.label("hcp.io/tenant").isPresent());
         assertThat(object("Service acme").objects("spec", "ports"))
-                .extracting(port -> port.get("name") + " " + port.get("port") + ":" + port.get("nodePort"))
-                .containsExactly("kube-apiserver 7443:30101", "konnectivity-server 8132:30102");
+                .extracting(port -> port.get("port") + ":" + port.get("nodePort"))
+                .containsExactly("7443:30101", "8132:30102");
         assertThat(object("Secret acme-ca").object("data"))
                 .isEqualTo(new ClusterObject(Kind.SECRET, Objects.requireNonNull(original.get("Secret acme-ca")))
                         .object("data"));

@@ -30,7 +30,6 @@ import io.hcp.core.internal.cluster.record.KeyProgress;
 import io.hcp.core.internal.cluster.record.RecordAnnotation;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
-import io.hcp.core.internal.cluster.render.ServicePortNames;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.engine.CertificateCondition;
@@ -110,7 +109,7 @@ public record StoredFleet(KubernetesClient client, String namespace) {
         List<TenantCertificate> certificates = secrets(tenant, objects, server);
         List.<HasMetadata>of(
                         objects.controlPlane().serviceAccount(),
-                        objects.services().api(tenant, ServicePortNames.DEFAULT),
+                        objects.services().api(tenant),
                         objects.services().etcd(),
                         objects.etcd().budget(),
                         objects.etcd().statefulSet(),

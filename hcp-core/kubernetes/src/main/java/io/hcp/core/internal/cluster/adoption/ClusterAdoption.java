@@ -9,7 +9,6 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UserMetadata;
-import io.hcp.core.internal.cluster.render.ServicePortNames;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantReader;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
@@ -69,9 +68,9 @@ public record ClusterAdoption(UnderCluster cluster, TenantResourceClient resourc
         }
         TenantRecord record =
                 TenantRecord.planned(plan.wanted(), Optional.empty()).asServed();
-        ClusterObject fresh = ServicePortNames.markAdopted(TenantResource.fresh(cluster.namespace(), record));
         try (Lease lease = acquire()) {
-            cluster.objects().create(lease, AdoptionStage.ADOPTING.on(fresh));
+            cluster.objects()
+                    .create(lease, AdoptionStage.ADOPTING.on(TenantResource.fresh(cluster.namespace(), record)));
         }
     }
 

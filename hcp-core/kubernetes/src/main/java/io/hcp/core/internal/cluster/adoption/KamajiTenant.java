@@ -4,7 +4,6 @@ import io.hcp.api.model.Port;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
-import io.hcp.core.internal.cluster.render.ServicePortNames;
 import io.hcp.core.internal.cluster.view.ContainerView;
 import io.hcp.core.internal.cluster.view.DeploymentView;
 import io.hcp.core.internal.cluster.view.ServiceView;
@@ -42,6 +41,7 @@ public record KamajiTenant(
 
     static final String API_SERVER = "kube-apiserver";
     static final String CONTROLLER_MANAGER = "kube-controller-manager";
+    static final String TUNNEL_PORT = "konnectivity-server";
 
     private static final Map<String, String> CONTAINERS =
             Map.of("apiServer", API_SERVER, "controllerManager", CONTROLLER_MANAGER, "scheduler", "kube-scheduler");
@@ -78,7 +78,7 @@ public record KamajiTenant(
 
     /** Returns the Service port that Konnectivity agents connect to. */
     Optional<Port> tunnelPort() {
-        return new ServiceView(service).port(ServicePortNames.KAMAJI.tunnel());
+        return new ServiceView(service).port(TUNNEL_PORT);
     }
 
     /**

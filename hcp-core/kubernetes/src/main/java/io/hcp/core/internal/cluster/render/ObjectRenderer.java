@@ -78,8 +78,7 @@ public record ObjectRenderer(TenantNames names, Optional<ClusterObject> owner) {
     }
 
     public ClusterObject service(TenantRecord tenant) {
-        return Models.tree(
-                new ServiceObjects(metadata(), tenant.renderRevision()).api(tenant.spec(), ServicePortNames.of(owner)));
+        return Models.tree(new ServiceObjects(metadata(), tenant.renderRevision()).api(tenant.spec()));
     }
 
     public ClusterObject tunnel(TenantRecord tenant) {

@@ -29,18 +29,21 @@ import java.util.TreeMap;
  * @param revision the version of the rendering rules that the tenant uses
  */
 public record ServiceObjects(ObjectMetadata metadata, int revision) {
+    private static final String HTTPS = "https";
+    private static final String TUNNEL = "tunnel";
+
     /**
      * Renders the Service of the API servers. The Service does not depend on any certificate, so it can be created
      * first to obtain the tenant's address.
      *
      * @param tenant the spec, with its defaults resolved
      */
-    public Service api(TenantControlPlane tenant, ServicePortNames portNames) {
+    public Service api(TenantControlPlane tenant) {
         NetworkProfile network = tenant.networkProfile();
         ServiceBuilder service = exposed(
                 metadata.names().controlPlane(),
                 network.withPort(network.nodePort().or(network::port)),
-                port(portNames.api(), PodTopology.PORTS.apiServer()));
+                port(HTTPS, PodTopology.PORTS.apiServer()));
         network.externalTrafficPolicy()
                 .ifPresent(policy -> service.editSpec()
                         .withExternalTrafficPolicy(policy.toString())
@@ -55,7 +58,7 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
         if (!TunnelServer.sharesService(tenant)) {
             return service.build();
         }
-        ServicePortBuilder agents = port(portNames.tunnel(), TunnelServer.AGENT_PORT);
+        ServicePortBuilder agents = port(TUNNEL, TunnelServer.AGENT_PORT);
         place(TunnelServer.network(tenant), agents);
         return service.editSpec().addToPorts(agents.build()).endSpec().build();
     }
@@ -67,8 +70,7 @@ public record ServiceObjects(ObjectMetadata metadata, int revision) {
      * @param tenant the spec, with its defaults resolved
      */
     public Service tunnel(TenantControlPlane tenant) {
-        ServicePortBuilder agents = port(ServicePortNames.DEFAULT.tunnel(), TunnelServer.AGENT_PORT);
-        return exposed(metadata.names().tunnel(), annotated(tenant), agents)
+        return exposed(metadata.names().tunnel(), annotated(tenant), port(TUNNEL, TunnelServer.AGENT_PORT))
                 .editSpec()
                 .withPublishNotReadyAddresses(true)
                 .endSpec()

@@ -8,7 +8,6 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.render.SecretObjects;
-import io.hcp.core.internal.cluster.render.ServicePortNames;
 import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -66,7 +65,6 @@ public final class TenantRenderer {
             TenantRecord tenant, Optional<StoreAddress> store, ObjectRenderer renderer) {
         List<Object> inputs = List.of(
                 renderer.owner().flatMap(ClusterObject::uid),
-                ServicePortNames.of(renderer.owner()),
                 tenant.spec(),
                 tenant.encryption(),
                 tenant.renderRevision(),

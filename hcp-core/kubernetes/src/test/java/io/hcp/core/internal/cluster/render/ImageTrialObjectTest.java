@@ -50,10 +50,7 @@ class ImageTrialObjectTest {
                 .containsEntry(ObjectMetadata.TENANT_LABEL, objects.tenant().name());
         for (Map<String, String> selector : List.of(
                 objects.services().etcd().getSpec().getSelector(),
-                objects.services()
-                        .api(objects.tenant(), ServicePortNames.DEFAULT)
-                        .getSpec()
-                        .getSelector(),
+                objects.services().api(objects.tenant()).getSpec().getSelector(),
                 objects.etcd().budget().getSpec().getSelector().getMatchLabels(),
                 objects.controlPlane().budget().getSpec().getSelector().getMatchLabels())) {
             assertThat(labels.entrySet().containsAll(selector.entrySet()))

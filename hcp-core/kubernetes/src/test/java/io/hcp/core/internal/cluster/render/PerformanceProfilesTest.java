@@ -93,7 +93,7 @@ class PerformanceProfilesTest {
 
         assertThat(ClusterTenants.objects(tenant)
                         .services()
-                        .api(tenant, ServicePortNames.DEFAULT)
+                        .api(tenant)
                         .getSpec()
                         .getExternalTrafficPolicy())
                 .isEqualTo("Local");

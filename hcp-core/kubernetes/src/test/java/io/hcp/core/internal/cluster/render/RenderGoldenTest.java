@@ -73,7 +73,7 @@ class RenderGoldenTest {
         Goldens.assertMatches(
                 RenderGoldenTest.class,
                 "service-" + exposure,
-                Serialization.asYaml(ClusterTenants.objects(tenant).services().api(tenant, ServicePortNames.DEFAULT)));
+                Serialization.asYaml(ClusterTenants.objects(tenant).services().api(tenant)));
     }
 
     /** Compares the names, types and keys of the Secrets, but not their values. */
@@ -115,7 +115,7 @@ class RenderGoldenTest {
         TenantObjects objects = ClusterTenants.objects(tenant, revision);
         return Stream.of(
                         objects.controlPlane().serviceAccount(),
-                        objects.services().api(tenant, ServicePortNames.DEFAULT),
+                        objects.services().api(tenant),
                         objects.services().etcd(),
                         objects.etcd().budget(),
                         objects.etcd().statefulSet(),

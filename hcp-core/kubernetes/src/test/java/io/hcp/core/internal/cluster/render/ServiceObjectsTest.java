@@ -11,7 +11,7 @@ class ServiceObjectsTest {
     private static Service service(String annotation, String value) {
         TenantControlPlane tenant = ClusterTenants.plain("1.36.3")
                 .withNetworkProfile(n -> n.address("192.0.2.7").putServiceAnnotation(annotation, value));
-        return ClusterTenants.objects(tenant).services().api(tenant, ServicePortNames.DEFAULT);
+        return ClusterTenants.objects(tenant).services().api(tenant);
     }
 
     @ParameterizedTest

@@ -82,19 +82,6 @@ class PodsAdoptionTest {
     }
 
     @Test
-    void reconcile_withoutTheAnnotationForPortNames_usesTheDefaultNames() {
-        kamaji.adopt();
-        ClusterObject resource = kamaji.object("TenantControlPlane acme");
-        kamaji.world.restore(List.of(resource.with(null, "metadata", "annotations", "hcp.io/adopted-port-names")));
-
-        kamaji.on(hcp -> hcp.reconcile("acme").await(LIMIT));
-
-        assertThat(kamaji.object("Service acme").objects("spec", "ports"))
-                .extracting(port -> port.get("name") + " " + port.get("port"))
-                .containsExactly("https 7443", "tunnel 8132");
-    }
-
-    @Test
     @Tag("data-safety")
     void delete_beforeTheConfirmation_handsBack() {
         kamaji.adopt();
