@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.runner.JitPriority;
 import io.hcp.testbed.bench.EngineBench;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.TestReporter;
 
 @EndToEnd(
         name = "engine-scale",
+        jit = JitPriority.NORMAL,
         method = "Creates 2,000 tenants on the in-memory machine, and compares the last 500 with the first")
 class EngineScaleE2E {
     @Test

@@ -19,6 +19,7 @@ import io.hcp.e2e.load.TenantAccess;
 import io.hcp.e2e.runner.Bounds;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
+import io.hcp.e2e.runner.JitPriority;
 import io.hcp.e2e.support.pods.LibraryProcess;
 import io.hcp.e2e.support.pods.SharedCluster;
 import io.hcp.e2e.support.pods.TenantPods;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EndToEnd(
         name = "pods-ha",
+        jit = JitPriority.NORMAL,
         method =
                 "Without an operator and under 70 requests a second, kills, cuts off and drains a node and stops an API server, with three replicas and three etcd members. In the first two faults, 200 more clients read once a second")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
