@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "2d1ec183"
-inputs: "81de733d7df934ee"
-date: "2026-12-30"
+commit: "cbf2b227"
+inputs: "bc20af9dc3e58822"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 19
+seconds: 124
 figures:
 - "the upgrade and the downgrade of the library restarted none of the tenant's 4 processes"
 problems: []
