@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "855bc384"
-inputs: "f55561a104e39dc8"
-date: "2026-12-31"
+commit: "1187d529"
+inputs: "18d6fda84dbffe26"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 57
+seconds: 76
 figures:
 - "the API server ran on the chosen node and read a file from an init container; a\
   \ node joined with `maxPods` 77; the plan showed no drift; removing the additions\
