@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "855bc384"
-inputs: "57a09fc54fb77471"
-date: "2026-12-31"
+commit: "906b42c6"
+inputs: "c5f976ae72498db4"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 96
+seconds: 99
 figures:
 - "the certificate was served only for its host name, and its replacement was served\
   \ after the Secret changed"
