@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "ceb9bedd"
-inputs: "a68553f8009d3692"
-date: "2026-12-30"
+commit: "8329159c"
+inputs: "e945d89a4ca9ae58"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 104
+seconds: 89
 figures:
-- "2 nodes joined the tenant at https://10.203.0.1:26195, and `exec` worked; it worked\
-  \ again 0.7 s after the restarted control plane was ready"
+- "2 nodes joined the tenant at https://10.203.0.1:26868, and `exec` worked; it worked\
+  \ again 0.6 s after the restarted control plane was ready"
 problems: []
