@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "26aafabc"
-inputs: "576949098e13d7f9"
-date: "2026-12-31"
+commit: "f9df4bc0"
+inputs: "29376e3a17740b2f"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 86
+seconds: 114
 figures:
 - "14 kinds of step were interrupted by 28 kills; the next JVM always resumed with\
   \ the same CA and data, and no process was orphaned"
