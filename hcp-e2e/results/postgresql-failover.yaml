@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "1f34c98d"
-inputs: "762a106fca577fad"
-date: "2026-12-31"
+commit: "4fbdc3f7"
+inputs: "1d5299c1cc11a637"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 107
+seconds: 139
 figures:
-- "writes succeeded again after 2 s, and all watches had all events after 30 s; kine\
+- "writes succeeded again after 1 s, and all watches had all events after 29 s; kine\
   \ restarted 1 times"
-- "writes succeeded 1 s after new sessions were writable again"
+- "writes succeeded 2 s after new sessions were writable again"
 problems: []
