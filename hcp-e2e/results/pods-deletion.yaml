@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "5973385d"
-inputs: "bec322d65ddcd715"
-date: "2026-12-29"
+commit: "020c238b"
+inputs: "425e6bd53243af52"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 111
+seconds: 134
 figures:
-- "deleting a tenant took 0.84 times as long as killing its pods"
+- "deleting a tenant took 1.07 times as long as killing its pods"
 problems: []
