@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "679d7582"
-inputs: "172ed42fcd87c561"
-date: "2026-12-29"
+commit: "d0644f77"
+inputs: "66450f23717ed37e"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 141
+seconds: 205
 figures:
-- "0 of 2950 requests failed on new connections and 0 of 984 on long-lived ones (6\
+- "0 of 3763 requests failed on new connections and 0 of 1255 on long-lived ones (1\
   \ declined and sent again)"
 problems: []
