@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "2d1ec183"
-inputs: "06739b358b885cbf"
-date: "2026-12-30"
+commit: "37e8f76d"
+inputs: "c5f40f61fa0ea341"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 150
+seconds: 249
 figures:
-- "0 of 172 Secrets that were created during a rollout are unencrypted in etcd"
-- "0 of 44 observed pod specs name the other tenant's CA Secret"
+- "0 of 200 Secrets that were created during a rollout are unencrypted in etcd"
+- "0 of 42 observed pod specs name the other tenant's CA Secret"
 problems: []
