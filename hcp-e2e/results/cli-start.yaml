@@ -1,12 +1,12 @@
 ---
 outcome: "MISSED_GOAL"
-commit: "fbda043f"
-inputs: "c037f7a13b4bad81"
-date: "2026-12-30"
+commit: "e7d0f4d9"
+inputs: "4512fd9f6364a1e4"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 96
+seconds: 86
 figures:
-- "`hcp get` takes 2.84 s, 15.8 times as long as `kubectl get`, and 12.9 s the first\
-  \ time; `hcp --help` takes 0.89 s"
+- "`hcp get` takes 2.81 s, 15.6 times as long as `kubectl get`, and 12.1 s the first\
+  \ time; `hcp --help` takes 0.99 s"
 problems:
-- "`cli-start.goal-get-seconds` is 2.84, the goal is 1.5"
+- "`cli-start.goal-get-seconds` is 2.81, the goal is 1.5"
