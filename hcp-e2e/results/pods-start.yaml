@@ -1,19 +1,17 @@
 ---
-outcome: "FAILED"
-commit: "59064b9e"
-inputs: "bf2b9fa0f20d2b09"
-date: "2026-12-31"
+outcome: "MISSED_GOAL"
+commit: "0d36c42b"
+inputs: "97c44ef446265711"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 398
+seconds: 472
 figures:
-- "with an own etcd, `/readyz` succeeded after 6.9 s (6.0 to 7.2 s), 2.10 times as\
-  \ long as with plain processes, and `awaitReady` returned 1.1 s later"
-- "of that, the under cluster took 1.8 s to start etcd and 0.8 s to route to the ready\
-  \ API server; without these waits the ratio is 1.30"
-- "in a shared etcd, `/readyz` succeeded after 5.8 s (4.3 to 6.4 s), 1.86 times as\
-  \ long as with plain processes, and `awaitReady` returned 0.6 s later"
+- "with an own etcd, `/readyz` succeeded after 8.1 s (7.0 to 9.4 s), 1.77 times as\
+  \ long as with plain processes, and `awaitReady` returned 1.4 s later"
+- "of that, the under cluster took 2.0 s to start etcd and 0.8 s to route to the ready\
+  \ API server; without these waits the ratio is 1.12"
+- "in a shared etcd, `/readyz` succeeded after 7.8 s (7.1 to 8.0 s), 1.71 times as\
+  \ long as with plain processes, and `awaitReady` returned 1.2 s later"
 problems:
-- "Failed: `apply_comparedWithPlainProcesses`: Expecting actual: 2.102084814987345\
-  \ to be less than or equal to: 2.0"
-- "`pods-start.goal-ratio` is 2.10, the goal is 1.3"
-- "`pods-start.goal-ratio-shared-etcd` is 1.86, the goal is 1.3"
+- "`pods-start.goal-ratio` is 1.77, the goal is 1.3"
+- "`pods-start.goal-ratio-shared-etcd` is 1.71, the goal is 1.3"
