@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "2d1ec183"
-inputs: "cf9b28acba271453"
-date: "2026-12-30"
+commit: "6f467a19"
+inputs: "99e8dd0b3957fd9b"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 170
+seconds: 458
 figures:
-- "a tenant was ready after 10 s (Maven), 8 s (Gradle), 13 s (Quarkus, killed and\
+- "a tenant was ready after 14 s (Maven), 11 s (Gradle), 14 s (Quarkus, killed and\
   \ restarted during the creation)"
 problems: []
