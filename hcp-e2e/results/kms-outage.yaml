@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "c40d4d85"
-inputs: "168dabe3a63e67f8"
-date: "2026-12-29"
+commit: "017d2de2"
+inputs: "9c2acf00474c19d0"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 186
+seconds: 234
 figures:
-- "during the outage, 0 of 1253 requests failed on new connections and 0 of 1253 on\
+- "during the outage, 0 of 1246 requests failed on new connections and 0 of 1246 on\
   \ long-lived ones"
 problems: []
