@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "55112e7b"
-inputs: "6a4797ff1f47c2e8"
-date: "2026-12-26"
+commit: "4cec09d0"
+inputs: "882a10c243cb63fd"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 232
+seconds: 243
 figures:
-- "20.1 MiB stored of 16Mi, 1.00 of what etcd counts: creations refused; Leases, events,\
-  \ changes and deletions go on"
+- "the tenant reported 20.1 MiB against a quota of 16Mi (1.00 times the size in etcd);\
+  \ new objects were rejected, while Leases, Events, updates and deletions still worked"
 problems: []
