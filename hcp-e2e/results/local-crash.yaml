@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "24136ee4"
-inputs: "39517c1210a30f72"
-date: "2026-12-27"
+commit: "eea79158"
+inputs: "510d4ee0d39ee30a"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 274
+seconds: 310
 figures:
-- "20 creations and as many deletions were killed; all 13 CAs that already existed\
+- "20 creations and as many deletions were killed; all 12 CAs that already existed\
   \ were kept; no process was orphaned"
 problems: []
