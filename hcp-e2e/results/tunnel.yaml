@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "ffb1bb07"
-inputs: "051d1db7966e42fc"
-date: "2026-12-27"
+commit: "5a44ddb2"
+inputs: "0220360b10da593b"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 278
+seconds: 170
 figures:
-- "2 nodes started, joined and became ready in 13.9 s"
+- "2 nodes started, joined and became ready in 13.5 s"
 - "during a rollout of 3 replicas, 0 calls to the nodes failed"
 - "0 packets to the nodes bypassed Konnectivity"
 problems: []
