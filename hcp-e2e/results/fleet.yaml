@@ -1,13 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "855bc384"
-inputs: "55acbef98b878be0"
-date: "2026-12-31"
+commit: "870eceb5"
+inputs: "d2dddc25a5962296"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 282
+seconds: 316
 figures:
-- "the reported CPU usage was 0.992 times the kernel's count, and the reported request\
-  \ rate 1.009 times the clients' count"
+- "the reported CPU usage was 0.993 times the kernel's count, and the reported request\
+  \ rate 1.033 times the clients' count"
 - "the reported resource requests and pod counts of 6 tenants and 2 nodes were exact"
 - "the HTML report listed the noisy tenant first"
 problems: []
