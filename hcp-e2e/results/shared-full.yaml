@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "3b264b57"
-inputs: "f770c3c671172f71"
-date: "2026-12-26"
+commit: "c4963914"
+inputs: "aea4bf2f1ab34b15"
+date: "2027-01-01"
 hardware: "2 cores, 24 GiB"
-seconds: 286
+seconds: 308
 figures:
-- "3 members of 64 MiB were full after 123 objects of one of two tenants; 92 s after\
-  \ these were deleted the other one's are taken again"
+- "an etcd with 3 members and a 64 MiB quota was full after 123 objects of one tenant;\
+  \ the other tenant could write again 63 s after these were deleted"
 problems: []
