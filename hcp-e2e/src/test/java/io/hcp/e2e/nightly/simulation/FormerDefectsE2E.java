@@ -35,6 +35,10 @@ class FormerDefectsE2E {
     private static final int BATCH = 10;
 
     record Defect(String name, String file, String right, String wrong) {
+        Path source() {
+            return SOURCES.resolve(file);
+        }
+
         @Override
         public String toString() {
             return name;
@@ -66,7 +70,7 @@ class FormerDefectsE2E {
                 new Defect(
                         "an older custom resource replaces the keys",
                         "state/KnownDataRecord.java",
-                        "List.of(inSecret, inStatus, inDatastore)",
+                        "List.of(onCaSecret, inSecret, inStatus, inDatastore)",
                         "List.of()"),
                 new Defect(
                         "older rotated keys are believed",
@@ -79,7 +83,7 @@ class FormerDefectsE2E {
     @MethodSource("defects")
     void simulation_defectReintroduced_findsIt(Defect defect, @TempDir Path classes, TestReporter reporter)
             throws IOException {
-        Path source = SOURCES.resolve(defect.file());
+        Path source = defect.source();
         assertThat(source).content().contains(defect.right());
         Path copy = Files.writeString(
                 classes.resolve(source.getFileName()),
