@@ -37,7 +37,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
@@ -78,6 +80,9 @@ class MaintainInstancesE2E {
 
     private final List<String> figures = new ArrayList<>();
 
+    /** An unexpected write fails its test only at the end, so that the test still checks the repairs and the pods. */
+    private final SoftAssertions softly = new SoftAssertions();
+
     @BeforeAll
     static void start() throws IOException {
         under = new UnderApi(AuditedWrite.policy(NAMESPACE));
@@ -90,6 +95,11 @@ class MaintainInstancesE2E {
         }
         node = new StandInNode(under.client("stand-in"), NAMESPACE);
         kubeconfig = Files.writeString(Files.createTempFile("hcp-", ".kubeconfig"), under.kubeconfig());
+    }
+
+    @AfterEach
+    void assertNoUnexpectedWrites() {
+        softly.assertAll();
     }
 
     @AfterAll
@@ -338,10 +348,17 @@ class MaintainInstancesE2E {
                 .toList();
         writes.forEach(write -> tell(write.toString()));
         tell("%d looks of both versions at %d tenants: %d writes".formatted(polls, tenants.size(), writes.size()));
-        figures.add(
-                polls + " reconciles of unchanged tenants by two library versions caused " + writes.size() + " writes");
-        assertThat(writes).isEmpty();
-        assertThat(plain.versions()).isEqualTo(before);
+        long toTheseTenants = writes.stream()
+                .filter(write -> tenants.stream().anyMatch(write.object()::contains))
+                .count();
+        figures.add(String.format(
+                Locale.ROOT,
+                "during %d reconciles of unchanged tenants, two library versions wrote %d times, %d times to these tenants",
+                polls,
+                writes.size(),
+                toTheseTenants));
+        softly.assertThat(writes).isEmpty();
+        softly.assertThat(plain.versions()).isEqualTo(before);
     }
 
     /**
