@@ -1,6 +1,5 @@
 package io.hcp.e2e.runner;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.hcp.e2e.support.pods.SharedCluster;
 import io.hcp.testbed.Jvm;
 import io.hcp.testbed.Programs;
@@ -23,6 +22,7 @@ public final class ScenarioRunner {
     private static final String ISOLATED = "hcp.isolated";
 
     private final String commit = Checkout.commit();
+    private final String hardware = Hardware.ofThisMachine();
 
     /** Returns whether this JVM runs in namespaces of its own. */
     public static boolean isUnshared() {
@@ -71,7 +71,7 @@ public final class ScenarioRunner {
         Optional<Result.Outcome> outcome = listener.outcome();
         String date = LocalDate.now(ZoneOffset.UTC).toString();
         outcome.map(known -> new Result(
-                        known, commit, inputs, date, hardware(), seconds, listener.figures(), listener.problems()))
+                        known, commit, inputs, date, hardware, seconds, listener.figures(), listener.problems()))
                 .ifPresent(result -> result.save(scenario.name()));
         System.out.printf(
                 "E2E %s %s in %d s: %s%n",
@@ -95,21 +95,12 @@ public final class ScenarioRunner {
         command.addAll(List.of("-D" + ISOLATED + "=true", "-Duser.home=" + System.getProperty("user.home")));
         command.addAll(List.of("-cp", Jvm.classPath(), Main.class.getName(), scenario.name()));
         try {
-            return new ProcessBuilder(command)
-                            .inheritIO()
-                            .start()
-                            .onExit()
-                            .join()
-                            .exitValue()
-                    == 0;
+            Process child = new ProcessBuilder(command).inheritIO().start();
+            // A signal to this JVM alone must also end the scenario, which would otherwise keep its cluster running.
+            Runtime.getRuntime().addShutdownHook(new Thread(child::destroy));
+            return child.onExit().join().exitValue() == 0;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String hardware() {
-        var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return "%d cores, %d GiB"
-                .formatted(machine.getAvailableProcessors(), Math.round(machine.getTotalMemorySize() / 0x1p30));
     }
 }
