@@ -353,7 +353,7 @@ class MaintainInstancesE2E {
                 .count();
         figures.add(String.format(
                 Locale.ROOT,
-                "during %d reconciles of unchanged tenants, two library versions wrote %d times, %d times to these tenants",
+                "during %d reconciles of unchanged tenants, two library versions made %d writes, %d of them to these tenants",
                 polls,
                 writes.size(),
                 toTheseTenants));
