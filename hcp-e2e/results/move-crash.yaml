@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "e942df0f"
-inputs: "b859e2930c623cf5"
-date: "2026-12-30"
-hardware: "2 cores, 24 GiB"
-seconds: 478
+commit: "d5a5d2ee"
+inputs: "e19097be704e6640"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 439
 figures:
-- "after 8 kills the move finished, with all 1190 acknowledged writes"
+- "after 8 kills the move finished, with all 1244 acknowledged writes"
 problems: []
