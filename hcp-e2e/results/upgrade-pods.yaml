@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "2d1ec183"
-inputs: "99498c7b50a6c57a"
-date: "2026-12-30"
-hardware: "2 cores, 24 GiB"
-seconds: 154
+commit: "2a69565f"
+inputs: "5d33c067e8c41c4b"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 228
 figures:
 - "6 pods were kept through an upgrade and a downgrade of the library; 8 deleted or\
   \ edited objects were repaired"
