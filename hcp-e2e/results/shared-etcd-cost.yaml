@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "65843b15"
-inputs: "unknown"
-date: "2026-12-18"
-hardware: "2 cores, 24 GiB"
-seconds: 0
+commit: "6100efce"
+inputs: "dbb45b183c48f498"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 255
 figures:
-- "datastore per tenant at rest: shared 3.8 mCPU and 18.7 MiB, dedicated 10.0 mCPU and 48.3 MiB"
+- "per idle tenant, a shared etcd used 5.2 mCPU and 18.9 MiB, and a dedicated etcd\
+  \ 12.6 mCPU and 48.9 MiB"
 problems: []
