@@ -1,12 +1,12 @@
 ---
-outcome: "PASSED"
-commit: "679d7582"
-inputs: "f6badcf2b2a73e46"
-date: "2026-12-29"
-hardware: "2 cores, 24 GiB"
-seconds: 530
-figures:
-- "the JVM was killed at 22 kinds of step; the next JVM always resumed with the same\
-  \ CA and data, and deletion left nothing behind; 3003 keys of other tenants in a\
-  \ shared etcd were unchanged"
-problems: []
+outcome: "FAILED"
+commit: "c6fd9d4b"
+inputs: "e8662ed5142c89ac"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 672
+figures: []
+problems:
+- "Failed: `everyStepClass`: Expected size: 30 but was: 22 in: [\"record description\"\
+  , \"create authorities\", \"create encryption key\", \"expose\", \"issue certificates\"\
+  , \"start datastore\", \"start control plane\", \"await rollout\", \"bind..."
