@@ -3,7 +3,6 @@ package io.hcp.e2e.crashes;
 import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.etcd.EtcdClient;
@@ -11,8 +10,6 @@ import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.Manifests;
-import io.hcp.core.internal.cluster.ClusterBackend;
-import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.pods.LibraryProcess;
@@ -30,8 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -44,45 +39,6 @@ import org.junit.jupiter.api.io.TempDir;
                 "Sends SIGKILL to a JVM with a tenant in pods at the start of each kind of step; the next JVM must finish")
 class PodsCrashE2E {
     private static final int KILLED = 128 + 9;
-
-    /**
-     * The factory methods of the steps that this scenario does not kill. They need a snapshot, a quota, a new key, or
-     * an etcd that is full, has lost members or is growing. Tests on the in-memory cluster, such as
-     * {@code PodsCrashTest}, interrupt operations at their writes.
-     */
-    private static final Set<String> IN_MEMORY = Set.of(
-            "QuotaSteps.enforce",
-            "ManifestSteps.apply",
-            "DeletionSteps.takeLastSnapshot",
-            "DeletionSteps.releaseCopy",
-            "EtcdSpaceMonitor.reclaim",
-            "EtcdSteps.replaceMembers",
-            "EtcdSteps.replaceStranded",
-            "ReplicaSpread.move",
-            "EtcdSteps.addMembers",
-            "EtcdSteps.recover",
-            "EtcdSteps.removeSeeded",
-            "SpecSteps.adoptRevision",
-            "ControlPlaneSteps.shareKey",
-            "ReadinessSteps.awaitReplacement",
-            "DataStoreSteps.revokeLogins",
-            "RestoreSteps.verify",
-            "RestoreSteps.mark",
-            "RestoreSteps.importKeys",
-            "RestoreSteps.restore",
-            "EtcdRestoreSteps.clear",
-            "EtcdRestoreSteps.seed");
-
-    /** The classes whose steps are killed by {@code rotation-stages}, {@code pods-histories}, {@code kamaji-crash} and {@code move-crash}. */
-    private static final Set<String> OTHER_SCENARIOS = Set.of(
-            "RotationSteps",
-            "UpgradeSteps",
-            "AdoptionSteps",
-            "HandBackSteps",
-            "KamajiRemoval",
-            "CopySteps",
-            "FailureSteps",
-            "MoveSteps");
 
     private static final String NAMESPACE = "tenants";
     private static final String NAME = "victim";
@@ -99,7 +55,12 @@ class PodsCrashE2E {
             VICTIM.withControlPlane(c -> c.scheduler(s -> s.putExtraArg("v", "1")));
     private static final TenantControlPlane TUNED =
             FLAG.withDataStore(d -> d.etcd(e -> e.putExtraArg("max-txn-ops", "200")));
-    private static final TenantControlPlane MOVED = TUNED.withNetworkProfile(n -> n.port(7443));
+
+    /** The under cluster cannot expand volumes, but they already have this size. So only the StatefulSet is replaced. */
+    private static final TenantControlPlane GROWN =
+            TUNED.withDataStore(d -> d.etcd(e -> e.storage(s -> s.size("10Gi"))));
+
+    private static final TenantControlPlane MOVED = GROWN.withNetworkProfile(n -> n.port(7443));
     private static final TenantControlPlane SHARING = TenantControlPlane.builder()
             .name(NAME)
             .tenantId("c23456789bcdfghj")
@@ -147,8 +108,11 @@ class PodsCrashE2E {
         finish(FLAG);
         kill(TUNED, "roll datastore");
         finish(TUNED);
+        kill(GROWN, "grow volumes");
+        finish(GROWN);
         kill(MOVED, "publish endpoint");
         finish(MOVED);
+        hibernateAndWake();
         client.policy().v1().podDisruptionBudget().inNamespace(NAMESPACE).delete();
         kill("reconcile", NAME, "repair objects");
         finish(MOVED);
@@ -160,25 +124,21 @@ class PodsCrashE2E {
         delete();
         assertThat(left()).isEmpty();
         int kept = share();
-        Set<String> factories = stepFactories();
-        assertThat(factories).containsAll(IN_MEMORY);
-        assertThat(killed).doesNotHaveDuplicates().hasSize(factories.size() - IN_MEMORY.size());
+        assertThat(killed).doesNotHaveDuplicates().hasSameSizeAs(StepKinds.toKill());
         Figure.publish(
                 reporter,
                 "the JVM was killed at %d kinds of step; the next JVM always resumed with the same CA and data, and deletion left nothing behind; %d keys of other tenants in a shared etcd were unchanged"
                         .formatted(killed.size(), kept));
     }
 
-    /** Returns the methods that create steps, one for each kind, except those that other scenarios kill. */
-    private static Set<String> stepFactories() {
-        return new ClassFileImporter()
-                .importPackagesOf(ClusterBackend.class).stream()
-                        .filter(type -> !type.isEquivalentTo(ClusterStep.class)
-                                && !OTHER_SCENARIOS.contains(type.getSimpleName()))
-                        .flatMap(type -> type.getMethods().stream())
-                        .filter(method -> method.getRawReturnType().isEquivalentTo(ClusterStep.class))
-                        .map(method -> method.getOwner().getSimpleName() + "." + method.getName())
-                        .collect(Collectors.toSet());
+    /** The tenant is woken by a change that needs its pods, because only that plan also keeps it awake. */
+    private void hibernateAndWake() throws Exception {
+        TenantControlPlane asleep = MOVED.withLifecycle(l -> l.hibernated(true));
+        kill(asleep, "hibernate", "stop replicas", "take scheduled snapshots", "stop members");
+        assertThat(run(LibraryProcess.NEVER, "reconcile", NAME)).isZero();
+        assertThat(client.pods().inNamespace(NAMESPACE).list().getItems()).isEmpty();
+        kill(asleep.withControlPlane(c -> c.controllerManager(m -> m.putExtraArg("v", "1"))), "wake", "keep awake");
+        read(finish(MOVED));
     }
 
     /**
