@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.Manifests;
 import io.hcp.e2e.runner.EndToEnd;
@@ -35,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @EndToEnd(
         name = "gateway",
-        method = "Runs five tenants in two namespaces behind one address and port of Traefik, two of them with a node",
+        method =
+                "Runs five tenants in two namespaces behind one address and port of Traefik, two of them with a node, and kills the JVM that creates a sixth",
         ownHosts = true)
 class GatewayE2E {
     private static final String VICTIM = "victim";
@@ -86,6 +88,7 @@ class GatewayE2E {
         TenantControlPlane victim = TenantPods.small(VICTIM, ExposureType.CLUSTER_IP)
                 .withNetworkProfile(network -> expose(VICTIM, network));
         assertThat(applyInOwnJvm(victim, "begun await routes", directory)).isEqualTo(KILLED);
+        assertThat(hcp.plan(victim).steps()).extracting(PlanStep::id).contains("await routes");
         assertThat(applyInOwnJvm(victim, LibraryProcess.NEVER, directory)).isZero();
         assertThat(hcp.plan(victim).steps()).isEmpty();
         try (Kubectl kubectl = new Kubectl(hcp.get(VICTIM).orElseThrow().kubeconfig(k -> k.user("jane")))) {

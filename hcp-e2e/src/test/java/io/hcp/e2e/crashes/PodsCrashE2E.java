@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.hcp.api.Condition;
+import io.hcp.api.ControlPlaneStatus;
 import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
@@ -36,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 @EndToEnd(
         name = "pods-crash",
         method =
-                "Sends SIGKILL to a JVM with a tenant in pods at the start of each kind of step; the next JVM must finish")
+                "Sends SIGKILL to a JVM with a tenant in pods at the start of the steps that create, change, hibernate and delete it; the next JVM must finish")
 class PodsCrashE2E {
     private static final int KILLED = 128 + 9;
 
@@ -135,10 +137,23 @@ class PodsCrashE2E {
     private void hibernateAndWake() throws Exception {
         TenantControlPlane asleep = MOVED.withLifecycle(l -> l.hibernated(true));
         kill(asleep, "hibernate", "stop replicas", "take scheduled snapshots", "stop members");
-        assertThat(run(LibraryProcess.NEVER, "reconcile", NAME)).isZero();
+        assertThat(resume().hibernated()).isTrue();
         assertThat(client.pods().inNamespace(NAMESPACE).list().getItems()).isEmpty();
         kill(asleep.withControlPlane(c -> c.controllerManager(m -> m.putExtraArg("v", "1"))), "wake", "keep awake");
+        assertThat(resume().condition(Condition.HIBERNATED))
+                .map(Condition::reason)
+                .contains("KeptAwake");
         read(finish(MOVED));
+    }
+
+    /** Reconciles the stored spec in a JVM that is not killed, and returns the status. The tenant need not be ready. */
+    private ControlPlaneStatus resume() throws Exception {
+        assertThat(run(LibraryProcess.NEVER, "reconcile", NAME)).isZero();
+        assertSameAuthority();
+        try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, "look")) {
+            assertThat(tenants.hcp().plan(NAME).steps()).isEmpty();
+            return tenants.hcp().get(NAME).orElseThrow().status();
+        }
     }
 
     /**

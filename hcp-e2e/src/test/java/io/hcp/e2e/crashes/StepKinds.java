@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 final class StepKinds {
     /**
      * The factory methods of the steps that {@code pods-crash} does not kill. They need a snapshot, a quota, a new key, or
-     * an etcd that is full, has lost members or is growing. Tests on the in-memory cluster, such as
+     * an etcd that is full, has lost members or is gaining members. Tests on the in-memory cluster, such as
      * {@code PodsCrashTest}, interrupt operations at their writes.
      */
     private static final Set<String> IN_MEMORY = Set.of(
@@ -39,7 +39,7 @@ final class StepKinds {
             "EtcdRestoreSteps.clear",
             "EtcdRestoreSteps.seed");
 
-    /** The classes whose steps are killed by {@code rotation-stages}, {@code pods-histories}, {@code kamaji-crash}, {@code move-crash} and {@code gateway}. */
+    /** The classes whose steps are killed by {@code rotation-stages}, {@code pods-histories}, {@code kamaji-crash} and {@code move-crash}. */
     private static final Set<String> OTHER_SCENARIOS = Set.of(
             "RotationSteps",
             "UpgradeSteps",
@@ -48,8 +48,10 @@ final class StepKinds {
             "KamajiRemoval",
             "CopySteps",
             "FailureSteps",
-            "MoveSteps",
-            "RouteSteps");
+            "MoveSteps");
+
+    /** This step needs a Gateway, so scenario {@code gateway} kills it. */
+    private static final String AWAIT_ROUTES = "RouteSteps.await";
 
     private StepKinds() {}
 
@@ -63,9 +65,9 @@ final class StepKinds {
                         .filter(method -> method.getRawReturnType().isEquivalentTo(ClusterStep.class))
                         .map(method -> method.getOwner().getSimpleName() + "." + method.getName())
                         .collect(Collectors.toSet());
-        assertThat(factories).containsAll(IN_MEMORY);
+        assertThat(factories).containsAll(IN_MEMORY).contains(AWAIT_ROUTES);
         return factories.stream()
-                .filter(kind -> !IN_MEMORY.contains(kind))
+                .filter(kind -> !IN_MEMORY.contains(kind) && !kind.equals(AWAIT_ROUTES))
                 .sorted()
                 .toList();
     }
