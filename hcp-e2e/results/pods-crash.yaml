@@ -1,12 +1,12 @@
 ---
-outcome: "FAILED"
-commit: "c6fd9d4b"
-inputs: "e8662ed5142c89ac"
+outcome: "PASSED"
+commit: "62a48666"
+inputs: "e26b28edf3625c0d"
 date: "2027-01-02"
 hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 672
-figures: []
-problems:
-- "Failed: `everyStepClass`: Expected size: 30 but was: 22 in: [\"record description\"\
-  , \"create authorities\", \"create encryption key\", \"expose\", \"issue certificates\"\
-  , \"start datastore\", \"start control plane\", \"await rollout\", \"bind..."
+seconds: 821
+figures:
+- "the JVM was killed at 29 kinds of step; the next JVM always resumed with the same\
+  \ CA and data, and deletion left nothing behind; 3003 keys of other tenants in a\
+  \ shared etcd were unchanged"
+problems: []
