@@ -1,12 +1,13 @@
 ---
-outcome: "PASSED"
-commit: "a1ce7384"
-inputs: "4010067b27baaa5a"
-date: "2026-12-29"
-hardware: "2 cores, 24 GiB"
-seconds: 599
-figures:
-- "none of the 6 pods of 2 tenants restarted; the operator wrote 28 objects inside\
-  \ the tenants, all listed in the plan, and in the under cluster it changed only\
-  \ the metadata of each tenant's CA Secret"
-problems: []
+outcome: "FAILED"
+commit: "e80a1f68"
+inputs: "18a3449a8903b601"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 990
+figures: []
+problems:
+- "Failed: `operator_tenantsOfTheFirstVersion_keepTheirPods`: Expecting all elements\
+  \ of: [\"rolebindings/hcp-operator\", \"secrets/full-ca\", \"secrets/plain-ca\"\
+  , \"selfsubjectaccessreviews/null\"] to match given predicate but this element did\
+  \ not: \"selfsubjectaccessre..."
