@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "679d7582"
-inputs: "2fc12b6f47a22b54"
-date: "2026-12-29"
-hardware: "2 cores, 24 GiB"
-seconds: 648
+commit: "20c00da3"
+inputs: "0243d9e39dbd1fdd"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 637
 figures:
 - "a rotation was rolled back at stage Requested, and after SIGKILL at Distributing,\
   \ Distributed, Issuing and Issued; the original kubeconfig still worked"
