@@ -37,6 +37,9 @@ class OperatorTakeoverE2E {
             "kubectl -n hcp-system exec deployment/hcp-operator -- hcp-operator plan tenants";
     private static final List<String> TENANTS = List.of("full", "plain");
 
+    /** The operator asks whether it may read the kubelets' statistics. The audit log shows a creation, but nothing is stored. */
+    private static final String ACCESS_REVIEW = "selfsubjectaccessreviews/null";
+
     @Test
     void operator_tenantsOfTheFirstVersion_keepTheirPods(@TempDir Path directory, TestReporter reporter)
             throws Exception {
@@ -76,6 +79,7 @@ class OperatorTakeoverE2E {
             assertThat(terminal.run(PODS)).isEqualTo(pods);
             assertThat(AuditedRequests.of(cluster.auditLog(), OperatorRoles.NAME)
                             .objects())
+                    .filteredOn(written -> !written.equals(ACCESS_REVIEW))
                     .allMatch(written -> written.matches("(events|rolebindings)/.*|secrets/(full|plain)-ca"));
             assertThat(terminal.run(SECRETS))
                     .as("the uids and data of all Secrets")
