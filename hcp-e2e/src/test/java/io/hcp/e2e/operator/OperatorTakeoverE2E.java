@@ -80,7 +80,8 @@ class OperatorTakeoverE2E {
             assertThat(AuditedRequests.of(cluster.auditLog(), OperatorRoles.NAME)
                             .objects())
                     .filteredOn(written -> !written.equals(ACCESS_REVIEW))
-                    .allMatch(written -> written.matches("(events|rolebindings)/.*|secrets/(full|plain)-ca"));
+                    .allMatch(
+                            written -> written.matches("events/.*|rolebindings/hcp-operator|secrets/(full|plain)-ca"));
             assertThat(terminal.run(SECRETS))
                     .as("the uids and data of all Secrets")
                     .isEqualTo(secrets);
@@ -91,7 +92,7 @@ class OperatorTakeoverE2E {
                     .allSatisfy(line -> assertThat(plans).contains(line.split(" ", -1)[2]));
             Figure.publish(
                     reporter,
-                    "none of the %d pods of 2 tenants restarted; the operator wrote %d objects inside the tenants, all listed in the plan, and in the under cluster it changed only the metadata of each tenant's CA Secret"
+                    "none of the %d pods of 2 tenants restarted; the operator wrote %d objects inside the tenants, all listed in the plan, and in the under cluster, apart from status, Leases and events, it changed only its RoleBinding and the metadata of each tenant's CA Secret"
                             .formatted(pods.lines().count(), written.size()));
         }
     }
