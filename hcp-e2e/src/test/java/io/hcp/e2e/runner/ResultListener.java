@@ -8,6 +8,7 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.opentest4j.MultipleFailuresError;
 
 /** Prints each test of a scenario as it ends, and collects figures and problems. */
 final class ResultListener implements TestExecutionListener {
@@ -49,7 +50,7 @@ final class ResultListener implements TestExecutionListener {
     }
 
     void fail(String test, Throwable failure) {
-        failures.add("Failed: `" + test + "`: " + summary(failure));
+        unpack(failure).forEach(single -> failures.add("Failed: `" + test + "`: " + summary(single)));
         System.out.println("  failed   " + test);
         failure.printStackTrace(System.out);
     }
@@ -75,6 +76,18 @@ final class ResultListener implements TestExecutionListener {
 
     List<String> problems() {
         return Stream.concat(failures.stream(), missedGoals.stream()).toList();
+    }
+
+    /**
+     * Returns each failure of a test. Soft assertions throw one error for all of theirs, and JUnit adds the failure of an
+     * {@code @AfterEach} method to that of the test as a suppressed exception.
+     */
+    private static Stream<Throwable> unpack(Throwable failure) {
+        Stream<Throwable> own = failure instanceof MultipleFailuresError multiple && multiple.hasFailures()
+                ? multiple.getFailures().stream().flatMap(ResultListener::unpack)
+                : Stream.of(failure);
+        return Stream.concat(own, Stream.of(failure.getSuppressed()).flatMap(ResultListener::unpack))
+                .distinct();
     }
 
     /** Returns the start of the message on one line, without the directories of this machine. */
