@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "679d7582"
-inputs: "8fdf34832d76e568"
-date: "2026-12-29"
-hardware: "2 cores, 24 GiB"
-seconds: 261
+commit: "65895ebd"
+inputs: "f5e9a5eede48e1eb"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 270
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\
