@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "8715c18f"
-inputs: "c94b9422192ab716"
-date: "2026-12-31"
-hardware: "2 cores, 24 GiB"
-seconds: 406
+commit: "a2e451c0"
+inputs: "0249ccfac4f22800"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 351
 figures:
 - "the topology scaled the workers and upgraded 1.35.4 to 1.36.3, and a MachineHealthCheck\
   \ replaced a killed machine"
