@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "d3f5687f"
-inputs: "818b8c5dcdd38924"
-date: "2026-12-30"
-hardware: "2 cores, 24 GiB"
-seconds: 680
+commit: "6bfbf27d"
+inputs: "4dd02dd6b4e0e44a"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 565
 figures:
 - "the operator adopted the tenant, handed it back unchanged, and adopted and confirmed\
   \ it"
