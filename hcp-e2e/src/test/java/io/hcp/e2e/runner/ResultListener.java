@@ -79,8 +79,8 @@ final class ResultListener implements TestExecutionListener {
     }
 
     /**
-     * Returns each failure of a test. Soft assertions throw one error for all of theirs, and JUnit adds the failure of an
-     * {@code @AfterEach} method to that of the test as a suppressed exception.
+     * Returns each failure of a test. Soft assertions combine their failures in one error, and JUnit adds the failure
+     * of an {@code @AfterEach} method to that of the test as a suppressed exception.
      */
     private static Stream<Throwable> unpack(Throwable failure) {
         Stream<Throwable> own = failure instanceof MultipleFailuresError multiple && multiple.hasFailures()
