@@ -1,5 +1,6 @@
 package io.hcp.e2e.runner;
 
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,16 +15,21 @@ import org.opentest4j.MultipleFailuresError;
 final class ResultListener implements TestExecutionListener {
     private static final int MAX_MESSAGE_LENGTH = 200;
 
+    private final PrintStream out;
     private final List<String> figures = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
     private final List<String> missedGoals = new ArrayList<>();
     private int passed;
     private int skipped;
 
+    ResultListener(PrintStream out) {
+        this.out = out;
+    }
+
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         skipped++;
-        System.out.println("  skipped  " + test.getDisplayName() + ": " + reason);
+        out.println("  skipped  " + test.getDisplayName() + ": " + reason);
     }
 
     @Override
@@ -37,7 +43,7 @@ final class ResultListener implements TestExecutionListener {
             case SUCCESSFUL -> {
                 if (test.isTest()) {
                     passed++;
-                    System.out.println("  passed   " + test.getDisplayName());
+                    out.println("  passed   " + test.getDisplayName());
                 }
             }
         }
@@ -51,8 +57,8 @@ final class ResultListener implements TestExecutionListener {
 
     void fail(String test, Throwable failure) {
         unpack(failure).forEach(single -> failures.add("Failed: `" + test + "`: " + summary(single)));
-        System.out.println("  failed   " + test);
-        failure.printStackTrace(System.out);
+        out.println("  failed   " + test);
+        failure.printStackTrace(out);
     }
 
     boolean hasPassed() {

@@ -3,11 +3,13 @@ package io.hcp.e2e.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 
 class ResultListenerTest {
-    private final ResultListener listener = new ResultListener();
+    private final ResultListener listener = new ResultListener(new PrintStream(OutputStream.nullOutputStream()));
 
     @Test
     void fail_withSoftAssertions_recordsEachOnce() {

@@ -51,7 +51,7 @@ public final class ScenarioRunner {
         System.out.println("== " + scenario.suite().id() + "/" + scenario.name() + ": " + scenario.method());
         scenario.jit().apply();
         long start = System.nanoTime();
-        ResultListener listener = new ResultListener();
+        ResultListener listener = new ResultListener(System.out);
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
