@@ -1,10 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "e154ea03"
-inputs: "unknown"
-date: "2026-12-21"
-hardware: "2 cores, 24 GiB"
-seconds: 0
+commit: "a8f660f8"
+inputs: "7fc94e28642ad950"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 332
 figures:
-- "1.36.3 with kubelets 1.35.4 and 1.33.13; 1.35.4 with its own kubelets; one of 1.36.3 was refused"
+- "with control plane 1.36.3, pods ran on kubelets 1.35.4 and 1.33.13"
+- "with control plane 1.35.4, pods ran on kubelets of the same version, and a 1.36.3\
+  \ kubelet was rejected"
 problems: []
