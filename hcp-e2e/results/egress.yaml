@@ -1,10 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "12c8fcec"
-inputs: "a2da2f3ae99f3bf6"
-date: "2026-12-26"
-hardware: "2 cores, 24 GiB"
-seconds: 355
+commit: "f11a1a22"
+inputs: "5f33ea56218ad0e6"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 125
 figures:
-- "3 ways lead to a server that the description excepts, and none to another"
+- "a pod proxy, an aggregated API and a webhook each reached a server listed in `egressExceptions`,\
+  \ and none of the 3 reached an unlisted server"
 problems: []
