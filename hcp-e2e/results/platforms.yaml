@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "12c8fcec"
-inputs: "b8253846494f346c"
-date: "2026-12-26"
-hardware: "2 cores, 24 GiB"
-seconds: 751
+commit: "51fa8bee"
+inputs: "3348409970a133fb"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 633
 figures:
-- "8 of 8 platforms work"
+- "a node joined, and `exec` and DNS worked, on 8 of 8 imitated platforms"
 problems: []
