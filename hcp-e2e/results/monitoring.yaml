@@ -1,13 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "141bae7d"
-inputs: "a200d6276acedc2f"
-date: "2026-12-30"
-hardware: "2 cores, 24 GiB"
-seconds: 1228
+commit: "ae4c9113"
+inputs: "fa32251b709dd36c"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 1156
 figures:
-- "on real faults fired TenantDown after 196 s, TenantEtcdMemberDown after 315 s,\
-  \ DataStoreDown after 325 s"
+- "on real faults fired TenantDown after 202 s, TenantEtcdMemberDown after 337 s,\
+  \ DataStoreDown after 339 s"
 - "all 49 queries of the dashboards returned data"
 - "the PodMonitor scraped all 9 components of a tenant through the operator"
 - "TenantSnapshotOverdue fired too, and the alerts of the tenants ended after the\
