@@ -122,6 +122,11 @@ class MaintainInstancesE2E {
         return new Repairs(AuditedWrite.all(under.auditLog()), AGENTS);
     }
 
+    /** Returns the tenants that the first test leaves in the namespace. */
+    private static RejectedTenants rejected() {
+        return new RejectedTenants(plain, names("t", TENANTS), "earlier");
+    }
+
     private static List<String> names(String start, int count) {
         return IntStream.range(0, count).mapToObj(i -> start + i).toList();
     }
@@ -311,6 +316,7 @@ class MaintainInstancesE2E {
                 checks(begun);
             }
             assertThat(plain.pods()).isEqualTo(pods);
+            softly.assertThat(rejected().changes(repairs().writes())).isEmpty();
         }
         Figure.publish(reporter, String.join("; ", figures));
     }
@@ -348,16 +354,15 @@ class MaintainInstancesE2E {
                 .toList();
         writes.forEach(write -> tell(write.toString()));
         tell("%d looks of both versions at %d tenants: %d writes".formatted(polls, tenants.size(), writes.size()));
-        long toTheseTenants = writes.stream()
-                .filter(write -> tenants.stream().anyMatch(write.object()::contains))
-                .count();
+        List<AuditedWrite> unexpected =
+                writes.stream().filter(write -> !rejected().isRejection(write)).toList();
         figures.add(String.format(
                 Locale.ROOT,
-                "during %d reconciles of unchanged tenants, two library versions made %d writes, %d of them to these tenants",
+                "during %d reconciles of unchanged tenants, the earlier version repeated %d status updates for newer tenants that it rejects, and the two versions made %d other writes",
                 polls,
-                writes.size(),
-                toTheseTenants));
-        softly.assertThat(writes).isEmpty();
+                writes.size() - unexpected.size(),
+                unexpected.size()));
+        softly.assertThat(unexpected).isEmpty();
         softly.assertThat(plain.versions()).isEqualTo(before);
     }
 
