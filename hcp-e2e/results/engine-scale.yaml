@@ -1,14 +1,14 @@
 ---
-outcome: "MISSED_GOAL"
-commit: "6dfb2ea5"
-inputs: "7b9852e233ed5717"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 351
+outcome: "FAILED"
+commit: "43443eb3"
+inputs: "a90cd8f91283ed6b"
+date: "2027-01-01"
+hardware: "2 cores, 24 GiB"
+seconds: 51
 figures:
-- "the last 500 of 2,000 tenants took 0.85 times as long to create as the first 500,\
-  \ and used 1.01 times the heap; the p99 of a plan's CPU time was 2.02 ms"
-- "planning an unchanged tenant took 1.56 ms (1.47 to 1.58 ms), 1.15 times as long\
-  \ as with the earlier commit, which took 1.35 ms (1.31 to 1.38 ms)"
+- "the last 500 of 2,000 tenants took 0.78 times as long to create as the first 500,\
+  \ and used 1.00 times the heap; planning an unchanged tenant took 1.691 ms (median;\
+  \ p99 of CPU time: 3.686 ms)"
 problems:
-- "`engine-scale.goal-plan-millis` is 1.56, the goal is 1.0"
+- "Failed: `tenants_twoThousand_costTheSameEach`: Expecting actual: 1.690501 to be\
+  \ less than: 1.0"
