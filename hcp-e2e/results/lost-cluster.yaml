@@ -1,12 +1,13 @@
 ---
-outcome: "PASSED"
-commit: "857bc957"
-inputs: "85cc7058f2426318"
-date: "2026-12-27"
-hardware: "2 cores, 24 GiB"
-seconds: 1385
-figures:
-- "20 tenants in 2 namespaces were ready at new addresses 401 s after one `recover`\
-  \ command; their old kubeconfigs read all 500 acknowledged objects; a deleted tenant\
-  \ was skipped; a second run changed nothing"
-problems: []
+outcome: "FAILED"
+commit: "f144ddb1"
+inputs: "b8dc4e58a2108322"
+date: "2027-01-02"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 1145
+figures: []
+problems:
+- "Failed: `recover_emptyUnderCluster_hasAllTenantsWithTheirData`: Deployment west0\
+  \ was not ready within PT10M: kube-apiserver in pod west0-7fd894c854-5dqpp exited\
+  \ 5 times, most recently with exit code 1. Remedy: check its log: kubectl logs west0-7fd894c854-5dqpp\
+  \ -c ..."
