@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "5667df3e"
-inputs: "049e27714beb6e89"
-date: "2026-12-29"
-hardware: "2 cores, 24 GiB"
-seconds: 1348
+commit: "38703329"
+inputs: "c2d18b95826b745b"
+date: "2027-01-03"
+hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
+seconds: 1692
 figures:
 - "an adoption was killed after each of its 15 steps and handed back; Kamaji's objects\
   \ were unchanged each time"
