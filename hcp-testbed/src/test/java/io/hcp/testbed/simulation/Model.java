@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 
 /** Tracks the writes that tenant acme has acknowledged, and checks the invariants after each turn of any thread. */
 final class Model {
+    static final String RESTORE_BEGUN = "restore begun";
     static final String TENANT = "TenantControlPlane acme";
     static final String ID = "t234bcdfghjkmnpq";
     static final String NEIGHBOUR_ID = "t345cdfghjkmnpqr";
@@ -391,7 +392,7 @@ final class Model {
             acknowledged.addAll(snapshot.values());
             // A lost CA comes back from the snapshot, which may be of an earlier tenant with the same id.
             authorities.keySet().retainAll(objects.keySet());
-            trace.occurred("restore begun");
+            trace.occurred(RESTORE_BEGUN);
         }
         interrupted = tenant().isEmpty() && hasAuthorities() ? restoring : Optional.empty();
         restoring = now;

@@ -209,10 +209,13 @@ public final class Simulation {
     }
 
     private void awaitSleep(Model model, Sleeps sleeps) {
-        boolean mustStayAwake = sleeps.hasDeletedClaim();
+        boolean hadDeletedClaim = sleeps.hasDeletedClaim();
+        int restores = trace.count(Model.RESTORE_BEGUN);
         for (long round = 0; round < TO_CONVERGE.dividedBy(BETWEEN_REMEDIES) && !sleeps.isAsleep(); round++) {
             pass(BETWEEN_REMEDIES, model);
         }
+        // A deleted claim also disappears if the tenant wrongly falls asleep. Only a restore may replace it.
+        boolean mustStayAwake = hadDeletedClaim && trace.count(Model.RESTORE_BEGUN) == restores;
         if (mustStayAwake) {
             sleeps.requireAwake();
         } else {

@@ -75,6 +75,27 @@ class SimulationTest {
     }
 
     @Test
+    void hibernate_claimIsBeingDeleted_staysAwake() {
+        Simulation.Result result = Simulation.run(
+                History.parse("362203326,THREE_MEMBERS,DELETE,HIBERNATE:2179:0,KUBECTL_DELETE_CLAIM:4693:0"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.trace().counts()).containsKey("stayed awake");
+    }
+
+    @Test
+    void hibernate_waitingRestoreReplacesTheDeletedClaim_fallsAsleep() {
+        Simulation.Result result = Simulation.run(
+                History.parse(
+                        "362203326,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:1539:20000,KUBECTL_RESTORE:986:300,KUBECTL_EDIT_OBJECT:7479:0,HIBERNATE:2179:0,KUBECTL_DELETE_CLAIM:4693:0"));
+
+        assertThat(result.violation()).isEmpty();
+        assertThat(result.trace().counts())
+                .containsEntry(Model.RESTORE_BEGUN, 2)
+                .containsKey("fell asleep");
+    }
+
+    @Test
     void history_sameSeed_sendsTheSameRequestsAtTheSameTimes() {
         History history = History.random(2);
         long digest = Simulation.run(history).trace().digest();

@@ -42,6 +42,10 @@ public final class Trace {
         return digest;
     }
 
+    int count(String event) {
+        return counts.getOrDefault(event, 0);
+    }
+
     public Map<String, Integer> counts() {
         return counts;
     }
