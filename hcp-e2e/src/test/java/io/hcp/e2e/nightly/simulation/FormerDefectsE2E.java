@@ -106,7 +106,6 @@ class FormerDefectsE2E {
                         Map.of(),
                         List.of(
                                 System.getProperty("java.home") + "/bin/java",
-                                "-XX:TieredStopAtLevel=1",
                                 "-cp",
                                 classes + File.pathSeparator + Jvm.classPath(),
                                 FormerDefectsE2E.class.getName()))
