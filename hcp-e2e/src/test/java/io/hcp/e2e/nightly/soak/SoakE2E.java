@@ -22,6 +22,7 @@ import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.postgresql.DatabaseOperator;
 import io.hcp.e2e.support.postgresql.PostgresImage;
+import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.Jvm;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
@@ -40,6 +41,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -60,6 +62,13 @@ class SoakE2E {
     private static final int MINUTES = Integer.getInteger("hcp.minutes", 35);
 
     private static final Duration LIMIT = Duration.ofMinutes(12);
+
+    /** The kubectl commands that show why a tenant or a datastore did not recover. */
+    private static final List<String> DIAGNOSIS = List.of(
+            "get nodes,pods,jobs,pvc,pv --output=wide",
+            "describe clusters.postgresql.cnpg.io",
+            "get events --sort-by=lastTimestamp",
+            "logs --selector=cnpg.io/cluster --all-containers --prefix --ignore-errors --tail=40");
 
     private static final List<TenantControlPlane> OF_FIRST_VERSION = List.of(
             tenant("one-member"),
@@ -107,7 +116,8 @@ class SoakE2E {
                 .create();
         NamespaceSecrets secrets = new NamespaceSecrets(under(), NAMESPACE);
         DatabaseOperator.install(under());
-        try (Maintainers maintainers = new Maintainers(UNDER.cluster().kubeconfigFile(), classes);
+        try (Kubectl kubectl = new Kubectl(UNDER.cluster().kubeconfig());
+                Maintainers maintainers = new Maintainers(UNDER.cluster().kubeconfigFile(), classes);
                 PostgresServer server = new PostgresServer(UNDER.cluster().hostAddress());
                 RealStore sharedEtcd = new RealStore(COPIES, UNDER.cluster().hostAddress(), secrets);
                 HostedControlPlanes hcp = HostedControlPlanes.on(KubernetesBackend.using(under())
@@ -123,10 +133,16 @@ class SoakE2E {
                     .build());
             create(hcp, maintainers);
             Faults faults = new Faults(UNDER.cluster(), maintainers, sharedEtcd, server, random);
-            soak(hcp, faults);
+            soak(hcp, faults, kubectl);
             // The first version does not reconcile tenants that a later version created.
             boolean unused = maintainers.kill(Version.FIRST);
-            awaitRecovery(hcp, faults);
+            try {
+                awaitRecovery(hcp, faults, kubectl);
+            } catch (ConditionTimeoutException e) {
+                DIAGNOSIS.forEach(command ->
+                        say("kubectl " + command + "\n" + run(kubectl, command).output()));
+                throw e;
+            }
             Figure.publish(reporter, check(faults));
         } finally {
             clients.values().forEach(Load::close);
@@ -154,12 +170,12 @@ class SoakE2E {
         List.of(Version.values()).forEach(maintainers::start);
     }
 
-    private void soak(HostedControlPlanes hcp, Faults faults) throws SQLException {
+    private void soak(HostedControlPlanes hcp, Faults faults, Kubectl kubectl) throws SQLException {
         long end = System.nanoTime() + Duration.ofMinutes(MINUTES).toNanos();
         while (System.nanoTime() - end < 0) {
             Jvm.sleep(Duration.ofSeconds(random.nextInt(10, 50)));
             faults.recover(false);
-            followRemedy(hcp, faults);
+            followRemedy(hcp, faults, kubectl);
             say(faults.injectNext().orElse("no fault is possible") + "; acknowledged: " + acknowledged());
         }
         faults.recover(true);
@@ -169,7 +185,7 @@ class SoakE2E {
      * Runs the kubectl command from the error's remedy. CloudNativePG does not recover by itself if it loses the
      * primary while it clones a standby.
      */
-    private void followRemedy(HostedControlPlanes hcp, Faults faults) {
+    private void followRemedy(HostedControlPlanes hcp, Faults faults, Kubectl kubectl) {
         if (!faults.ready(Faults.PRIMARY).isEmpty()) {
             return;
         }
@@ -178,25 +194,26 @@ class SoakE2E {
         } catch (HcpException e) {
             Matcher command = COMMAND.matcher(e.remedy());
             if (command.find()) {
-                try (Kubectl kubectl = new Kubectl(UNDER.cluster().kubeconfig())) {
-                    int exitCode = kubectl.run(("--namespace=" + NAMESPACE + " " + command.group(1)).split(" "))
-                            .exitCode();
-                    say("remedy: " + command.group() + "; exit code " + exitCode);
-                    remedies++;
-                }
+                int exitCode = run(kubectl, command.group(1)).exitCode();
+                say("remedy: " + command.group() + "; exit code " + exitCode);
+                remedies++;
             }
         }
+    }
+
+    private static CommandLine.Result run(Kubectl kubectl, String command) {
+        return kubectl.run(("--namespace=" + NAMESPACE + " " + command).split(" "));
     }
 
     private List<Integer> acknowledged() {
         return clients.values().stream().map(Load::acknowledgedWrites).toList();
     }
 
-    private void awaitRecovery(HostedControlPlanes hcp, Faults faults) {
+    private void awaitRecovery(HostedControlPlanes hcp, Faults faults, Kubectl kubectl) {
         Map<String, Integer> before = new TreeMap<>();
         clients.forEach((name, client) -> before.put(name, client.acknowledgedWrites()));
         await().atMost(LIMIT).pollInterval(Duration.ofSeconds(5)).untilAsserted(() -> {
-            followRemedy(hcp, faults);
+            followRemedy(hcp, faults, kubectl);
             assertReconciled();
             assertThat(faults.ready(Faults.THREE_MEMBERS))
                     .as("ready etcd members")
