@@ -14,6 +14,7 @@ import io.hcp.core.internal.spec.TenantRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -94,11 +95,21 @@ class SnapshotFormatTest {
         assertThat(open(written(), KEY.identity()).verify()).isEqualTo(summary());
     }
 
+    /** Each text has at least eight characters, because random ciphertext can contain a short word by chance. */
     @Test
     void written_withoutKey_showsNothing() throws IOException {
-        assertThat(new String(written(), StandardCharsets.ISO_8859_1))
+        byte[] snapshot = written();
+        List<String> entryNames = List.of(SnapshotFormat.ABOUT, SnapshotFormat.TENANT, "pki/ca.key");
+
+        assertThat(new String(snapshot, StandardCharsets.ISO_8859_1))
                 .startsWith("age-encryption.org/v1\n-> X25519 ")
-                .doesNotContain("acme", "pki", "pods", "secret");
+                .doesNotContain(entryNames)
+                .doesNotContain("name: acme", "pods/default/", "secrets/default/", "a secret");
+        try (InputStream archive = AgeEncryption.decrypt(
+                "acme.age", Channels.newChannel(new ByteArrayInputStream(snapshot)), KEY.identity())) {
+            assertThat(new String(archive.readAllBytes(), StandardCharsets.ISO_8859_1))
+                    .contains(entryNames);
+        }
     }
 
     @Test
