@@ -2,6 +2,7 @@ package io.hcp.e2e.nightly.soak;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -136,14 +137,9 @@ class SoakE2E {
             soak(hcp, faults, kubectl);
             // The first version does not reconcile tenants that a later version created.
             boolean unused = maintainers.kill(Version.FIRST);
-            try {
-                awaitRecovery(hcp, faults, kubectl);
-            } catch (ConditionTimeoutException e) {
-                DIAGNOSIS.forEach(command ->
-                        say("kubectl " + command + "\n" + run(kubectl, command).output()));
-                throw e;
-            }
-            Figure.publish(reporter, check(faults));
+            // A copy that does not return must not hide whether a write was lost.
+            assertAll(() -> awaitRecoveryOrDiagnose(hcp, faults, kubectl), this::assertNothingLost);
+            Figure.publish(reporter, checkFaultsAndSummarize(faults));
         } finally {
             clients.values().forEach(Load::close);
         }
@@ -209,6 +205,16 @@ class SoakE2E {
         return clients.values().stream().map(Load::acknowledgedWrites).toList();
     }
 
+    private void awaitRecoveryOrDiagnose(HostedControlPlanes hcp, Faults faults, Kubectl kubectl) {
+        try {
+            awaitRecovery(hcp, faults, kubectl);
+        } catch (ConditionTimeoutException e) {
+            DIAGNOSIS.forEach(command ->
+                    say("kubectl " + command + "\n" + run(kubectl, command).output()));
+            throw e;
+        }
+    }
+
     private void awaitRecovery(HostedControlPlanes hcp, Faults faults, Kubectl kubectl) {
         Map<String, Integer> before = new TreeMap<>();
         clients.forEach((name, client) -> before.put(name, client.acknowledgedWrites()));
@@ -240,12 +246,15 @@ class SoakE2E {
         }
     }
 
-    private String check(Faults faults) {
+    private void assertNothingLost() {
         clients.values().forEach(Load::stop);
         for (Map.Entry<String, Load> client : clients.entrySet()) {
             client.getValue().assertNothingLost();
             say(client.getKey() + " has all its " + client.getValue().acknowledgedWrites() + " acknowledged writes");
         }
+    }
+
+    private String checkFaultsAndSummarize(Faults faults) {
         say("faults: " + faults.counts());
         assertThat(faults.counts()).containsOnlyKeys(Faults.Kind.values());
         return "in %d minutes with %d faults of %d kinds, 0 of %d acknowledged writes were lost; %d manual remedies were needed; all %d tenants were ready at the end"
