@@ -1,10 +1,10 @@
 ---
 outcome: "FAILED"
-commit: "524eb4b2"
-inputs: "3024b997483afbbb"
+commit: "8f3ea7c3"
+inputs: "cd9b25afe1cbb88e"
 date: "2027-01-03"
 hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 5246
+seconds: 3100
 figures: []
 problems:
 - "Failed: `tenants_underRandomFaults_loseNoAcknowledgedWrite`: Assertion condition\
