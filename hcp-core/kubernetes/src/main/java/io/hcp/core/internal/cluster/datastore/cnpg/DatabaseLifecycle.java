@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.datastore.cnpg.objects.ArchiveChecksums;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.ArchiveHistory;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.DatabaseDefaults;
 import io.hcp.core.internal.cluster.datastore.cnpg.objects.DatabaseObjects;
+import io.hcp.core.internal.cluster.datastore.cnpg.objects.TcpKeepalive;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
@@ -90,12 +91,11 @@ public record DatabaseLifecycle(UnderCluster cluster, Time time) {
                                     .with(null, OWNERS)
                                     .with(objects.storeUid(), "metadata", "labels", DatabaseObjects.STORE_UID));
         }
+        Optional<ClusterObject> live = cluster.objects().get(Kind.DATABASE_CLUSTER, objects.store());
         // Apply the ObjectStore before the Cluster. If the Barman Cloud plugin is not installed, this call fails while
         // the running cluster still has its working archive settings.
-        cluster.objects()
-                .get(Kind.DATABASE_CLUSTER, objects.store())
-                .ifPresent(live -> applyObjectStore(lease, objects, live));
-        ClusterObject stored = apply(lease, desired);
+        live.ifPresent(found -> applyObjectStore(lease, objects, found));
+        ClusterObject stored = apply(lease, TcpKeepalive.configure(desired, live));
         applyObjectStore(lease, objects, stored);
         objects.schedule(stored).ifPresent(schedule -> apply(lease, schedule));
     }
