@@ -54,6 +54,8 @@ class StandbyCloneE2E {
 
         long begun = System.nanoTime();
         UnderNode node = nodeOf(primary);
+        // Without this, the kernel may close the connections of the killed processes, which a power loss does not.
+        node.cutOff();
         node.kill();
         node.start();
         await().atMost(LIMIT)
