@@ -102,12 +102,15 @@ class SlowApiTest {
         unanswered.set("GET ");
         try (KubernetesClient client = api.client();
                 FabricCluster cluster = open(client)) {
-            assertThat(durationOf(() -> assertThatThrownBy(
-                                    () -> cluster.objects().get(Kind.SECRET, "acme"))
-                            .isInstanceOf(HcpException.class)
-                            .extracting(thrown -> ((HcpException) thrown).kind())
-                            .isEqualTo(ErrorKind.TIMEOUT)))
-                    .isLessThan(LEASE_LASTS);
+            assertThat(cluster.acquire("acme").isHeld()).isTrue();
+            assertThat(timeoutOfRead(cluster)).isLessThan(LEASE_LASTS);
         }
+    }
+
+    private Duration timeoutOfRead(FabricCluster cluster) {
+        return durationOf(() -> assertThatThrownBy(() -> cluster.objects().get(Kind.SECRET, "acme"))
+                .isInstanceOf(HcpException.class)
+                .extracting(thrown -> ((HcpException) thrown).kind())
+                .isEqualTo(ErrorKind.TIMEOUT));
     }
 }
