@@ -30,9 +30,6 @@ final class UpdatingProcess {
         try (KubernetesClient client =
                         new KubernetesClientBuilder().withConfig(config).build();
                 HostedControlPlanes hcp = MaintainingProcess.library(client, client, StandInCluster.NAMESPACE)) {
-            // Connect first. A new JVM loads its HTTP and TLS classes during the first request, and on a busy machine
-            // that takes longer than the library's request timeout.
-            var unused = client.getKubernetesVersion();
             System.out.println("started");
             increment(hcp, arguments[1], "second");
             System.out.println("incremented");

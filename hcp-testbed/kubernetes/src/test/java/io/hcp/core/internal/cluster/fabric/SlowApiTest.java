@@ -107,6 +107,16 @@ class SlowApiTest {
         }
     }
 
+    @Test
+    void get_firstRequestOfTheClient_hasALongerTimeoutOnce() {
+        unanswered.set("GET ");
+        try (KubernetesClient client = api.client();
+                FabricCluster cluster = open(client)) {
+            assertThat(timeoutOfRead(cluster)).isEqualTo(Duration.ofSeconds(20));
+            assertThat(timeoutOfRead(cluster)).isEqualTo(Duration.ofSeconds(5));
+        }
+    }
+
     private Duration timeoutOfRead(FabricCluster cluster) {
         return durationOf(() -> assertThatThrownBy(() -> cluster.objects().get(Kind.SECRET, "acme"))
                 .isInstanceOf(HcpException.class)

@@ -34,6 +34,13 @@ public final class Rest {
 
     public static final String JSON = "application/json";
 
+    /**
+     * For reads before the first request has ended. A new JVM loads its HTTP and TLS classes during that request, which
+     * can take longer than {@link #REQUEST_LIMIT} on a busy machine. Acquiring a tenant's Lease takes a request,
+     * so this timeout never applies while one is held.
+     */
+    private static final Permit FIRST_READ = new Permit(0, () -> Duration.ofSeconds(20));
+
     private static final int MOST_READS = 3;
     private static final Duration READ_AGAIN = Duration.ofMillis(300);
 
@@ -45,6 +52,7 @@ public final class Rest {
     private final RequestLimiter limiter;
     private final Time time;
     private final ServerClock clock;
+    private volatile boolean firstRequestEnded;
 
     public Rest(KubernetesClient client, Time time) {
         // Start from the client's request configuration, so that its impersonation settings are kept.
@@ -141,7 +149,7 @@ public final class Rest {
 
     /** Like {@link #get(String)}, with another media type. */
     public Reply get(String path, String type) {
-        return repeated(() -> send("GET", path, null, type), time::pause);
+        return repeated(() -> send("GET", path, null, type, firstRequestEnded ? Permit.NONE : FIRST_READ), time::pause);
     }
 
     static Reply repeated(Supplier<Reply> read, Consumer<Duration> pause) {
@@ -180,6 +188,7 @@ public final class Rest {
             // The body cannot be parsed: it is truncated, or comes from a proxy.
             throw unanswered(ErrorKind.IO, method, path, e);
         } finally {
+            firstRequestEnded = true;
             limiter.release();
         }
     }
