@@ -53,9 +53,7 @@ class StandbyCloneE2E {
                         .isEqualTo("waiting for checkpoint to finish"));
 
         long begun = System.nanoTime();
-        UnderNode node = nodeOf(primary);
-        // Without this, the kernel may close the connections of the killed processes, which a power loss does not.
-        node.cutOff();
+        UnderNode node = UNDER.cluster().node(primary.getSpec().getNodeName());
         node.kill();
         node.start();
         await().atMost(LIMIT)
@@ -103,13 +101,6 @@ class StandbyCloneE2E {
                 .stream()
                 .filter(pod -> Readiness.isPodReady(pod) && !pod.isMarkedForDeletion())
                 .toList();
-    }
-
-    private static UnderNode nodeOf(Pod pod) {
-        return UNDER.cluster().nodes().stream()
-                .filter(node -> node.name().equals(pod.getSpec().getNodeName()))
-                .findFirst()
-                .orElseThrow();
     }
 
     @CanIgnoreReturnValue

@@ -90,12 +90,13 @@ public final class NodeMachine {
         if (running.isEmpty()) {
             return;
         }
+        // Disconnect first, or the kernel would tell peers that the connections of the killed processes are closed.
+        Bridge.unplug(namespace(), cable());
         freeze(false); // Frozen processes cannot be killed.
         Process process = running.get();
         process.descendants().toList().stream().findFirst().ifPresent(ProcessHandle::destroyForcibly);
         process.destroyForcibly();
         process.onExit().join();
-        Bridge.unplug(namespace(), cable());
         running = Optional.empty();
     }
 
