@@ -51,6 +51,11 @@ record AuditedWrite(Instant at, String agent, String verb, String object, String
         }
     }
 
+    /** Returns whether the write only reports on an object: it updates a status, or writes an Event. */
+    boolean isReport() {
+        return part.equals("status") || object.startsWith("events/");
+    }
+
     private static boolean isDone(GenericKubernetesResource event) {
         return event.get("responseStatus", "code") instanceof Number code && code.intValue() < 300;
     }

@@ -26,8 +26,7 @@ record RejectedTenants(Plain plain, List<String> names, String agent) {
         return writes.stream()
                 .filter(write -> write.agent().equals(agent))
                 .filter(write -> names.stream().anyMatch(name -> write.object().matches("\\w+/" + name + "(-.*)?")))
-                .filter(write ->
-                        !write.part().equals("status") && !write.object().startsWith("events/"))
+                .filter(write -> !write.isReport())
                 .toList();
     }
 

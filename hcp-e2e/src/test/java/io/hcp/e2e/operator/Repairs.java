@@ -58,8 +58,7 @@ record Repairs(List<AuditedWrite> writes, Collection<String> agents) {
         List<String> damaged = drifts.stream().map(Drift::object).toList();
         return between(from, to).stream()
                 .filter(write -> !damaged.contains(write.object()))
-                .filter(write ->
-                        !write.part().equals("status") && !write.object().startsWith("events/"))
+                .filter(write -> !write.isReport())
                 .toList();
     }
 

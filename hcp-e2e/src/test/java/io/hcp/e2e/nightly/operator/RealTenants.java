@@ -1,5 +1,7 @@
 package io.hcp.e2e.nightly.operator;
 
+import static io.hcp.testbed.Overrides.instead;
+
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.SecretBuilder;
 import io.hcp.api.ControlPlane;
@@ -21,8 +23,6 @@ import io.hcp.testbed.Programs;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,24 +161,6 @@ final class RealTenants implements AutoCloseable {
         private static URI onLoopback(URI server) {
             return URI.create("https://" + LOCAL + ":" + server.getPort());
         }
-    }
-
-    private interface Call {
-        Object of(Object[] arguments);
-    }
-
-    private static <T> T instead(Class<T> type, T whole, String name, Call call) {
-        return type.cast(Proxy.newProxyInstance(
-                RealTenants.class.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
-                    if (method.getName().equals(name)) {
-                        return call.of(arguments);
-                    }
-                    try {
-                        return method.invoke(whole, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause() == null ? e : e.getCause();
-                    }
-                }));
     }
 
     private String at(int port) {

@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.certificates;
 
+import static io.hcp.testbed.Overrides.instead;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,8 +14,6 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.testbed.cluster.MaintainedPods;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -38,21 +37,6 @@ class PodsRenewalTest extends MaintainedPods {
     private static final TenantControlPlane SHORT = ACME.withPki(pki -> pki.leafValidity(LIFE));
     private static final List<String> PROGRAMS =
             List.of("acme-apiserver", "acme-controller-manager", "acme-scheduler", "acme-etcd-0");
-
-    private static <T> T instead(
-            Class<T> type, T of, String method, java.util.function.Function<Object[], Object> with) {
-        return type.cast(Proxy.newProxyInstance(
-                PodsRenewalTest.class.getClassLoader(), new Class<?>[] {type}, (self, called, arguments) -> {
-                    if (called.getName().equals(method)) {
-                        return with.apply(arguments);
-                    }
-                    try {
-                        return called.invoke(of, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause() == null ? e : e.getCause();
-                    }
-                }));
-    }
 
     /** Returns a client for which some components still serve their old certificates. */
     private HostedControlPlanes late(BiPredicate<String, Integer> shows) {
