@@ -91,6 +91,7 @@ public final class ObjectStore implements AutoCloseable {
         builder.environment().put("ROOT_SECRET_KEY", secret);
         try {
             Process started = builder.start();
+            Runtime.getRuntime().addShutdownHook(new Thread(started::destroyForcibly));
             await().atMost(Duration.ofMinutes(1))
                     .ignoreExceptions()
                     .untilAsserted(() -> new Socket(host, port).close());
