@@ -72,7 +72,7 @@ public final class KubernetesBackend implements Backend {
     /**
      * Returns a copy with an etcd connector, so that tenants can share an etcd. Module {@code hcp-datastore-etcd}
      * provides a connector. Without one, specs that refer to a {@code DataStore} are rejected with kind
-     * {@code UNSUPPORTED}.
+     * {@code UNSUPPORTED}. A rolling update of etcd also uses the connector, to transfer the leadership.
      *
      * @param connector connects from this process to etcd
      */

@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.hcp.api.etcd.EtcdConnector;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.IpAddress;
@@ -32,6 +33,7 @@ import io.hcp.core.internal.cluster.render.TenantNames;
 import io.hcp.core.internal.cluster.rollout.FailedChanges;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
 import io.hcp.core.internal.cluster.step.ClusterStep;
+import io.hcp.core.internal.datastore.Connectors;
 import io.hcp.core.internal.plan.StoreState;
 import io.hcp.core.internal.spec.ClusterDefaults;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -92,6 +94,8 @@ class ClusterPlansTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "namespace" -> "tenants";
                     case "objects", "pods", "endpoints" -> unreachable(method.getReturnType());
+                    case "connectors" ->
+                        new Connectors(Optional.of(unreachable(EtcdConnector.class)), Optional.empty());
                     default -> throw new AssertionError("a planner called " + method);
                 }));
     }

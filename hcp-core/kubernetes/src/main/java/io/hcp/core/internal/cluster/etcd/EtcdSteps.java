@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.etcd;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.members.EtcdRoll;
@@ -83,6 +84,16 @@ public record EtcdSteps(
                         }))
                 .with(Downtime.MEMBERS_IN_TURN);
     }
+
+    /** Returns a warning to append to the reason of {@link #roll}; empty with one member or an etcd connector. */
+    public String rollWarning(ClusterPlanBuilder plan) {
+        return PodTopology.members(plan.spec()) > 1
+                        && roller.connections().connectors().get().etcd().isEmpty()
+                ? ". Warning: without an etcd connector, writes can time out while the leader restarts; add"
+                        + " io.hcp:hcp-datastore-etcd, and build the backend with .etcd(new GrpcEtcdConnector())"
+                : "";
+    }
+
     /** Replaces the members whose volumes were lost. */
     ClusterStep replaceMembers() {
         return ClusterStep.of("replace members", Duration.ofSeconds(20), this::replaceRenewed);
