@@ -1,12 +1,11 @@
 ---
-outcome: "FAILED"
-commit: "8f3ea7c3"
-inputs: "cd9b25afe1cbb88e"
-date: "2027-01-03"
+outcome: "PASSED"
+commit: "e476895d"
+inputs: "47d4ec9e24f1fbe8"
+date: "2027-01-04"
 hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 3100
-figures: []
-problems:
-- "Failed: `tenants_underRandomFaults_loseNoAcknowledgedWrite`: Assertion condition\
-  \ defined as a Lambda expression in io.hcp.e2e.nightly.soak.SoakE2E [ready PostgreSQL\
-  \ instances] Expected size: 3 but was: 2 in: [Pod(apiVersion=v1, kind=Pod, metadata=ObjectMeta(ann..."
+seconds: 2860
+figures:
+- "in 35 minutes with 58 faults of 10 kinds, 0 of 23485 acknowledged writes were lost;\
+  \ 1 manual remedies were needed; all 5 tenants were ready at the end"
+problems: []
