@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "033fd203"
-inputs: "158c52d08e201d59"
-date: "2027-01-02"
+commit: "b369e8ad"
+inputs: "97b68917c9ac3ac0"
+date: "2027-01-04"
 hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 345
+seconds: 416
 figures:
-- "during the rollout, 0 of 501 requests failed on new connections and 0 of 501 on\
-  \ long-lived ones (1 declined and sent again)"
-- "all 52 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 641 requests failed on new connections and 0 of 641 on\
+  \ long-lived ones (2 declined and sent again)"
+- "all 66 acknowledged writes were stored and reached all watches"
 problems: []
