@@ -110,7 +110,7 @@ class UnderClusterE2E {
         KubernetesClient client = cluster.client();
         assertThat(cluster.nodes()).allMatch(UnderNode::isReady);
         assertThat(Web.ready(client)).hasSize(NODES * PODS_PER_NODE);
-        assertThat(Web.restarts(client)).isZero();
+        assertThat(Web.restarts(client)).isEmpty();
         samples++;
         boolean answered = outside.exec(SAMPLE, "busybox", "wget", "-qO-", "http://" + address)
                         .exitCode()

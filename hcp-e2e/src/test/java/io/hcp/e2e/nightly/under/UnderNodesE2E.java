@@ -136,7 +136,7 @@ class UnderNodesE2E {
     void cutOff_reconnected_comesBack(TestReporter reporter) {
         UnderNode node = cluster.nodes().get(1);
         Pod pod = Web.readyOn(client, node).get(0);
-        int restarts = Web.restarts(client);
+        List<String> restarts = Web.restarts(client);
         long begun = System.nanoTime();
         node.cutOff();
         assertThat(pings(node)).isFalse();
@@ -190,7 +190,7 @@ class UnderNodesE2E {
     void frozen_thawed_resumes(TestReporter reporter) {
         UnderNode node = cluster.nodes().get(3);
         Pod pod = Web.readyOn(client, node).get(0);
-        int restarts = Web.restarts(client);
+        List<String> restarts = Web.restarts(client);
         long begun = System.nanoTime();
         node.freeze();
         assertThat(pings(node)).as("the frozen node responds to ping").isTrue();

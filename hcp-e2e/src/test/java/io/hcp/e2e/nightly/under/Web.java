@@ -78,12 +78,23 @@ final class Web {
                 .toList();
     }
 
-    /** Returns the total number of container restarts in the cluster. */
-    static int restarts(KubernetesClient client) {
+    /** Describes each container in the cluster that has restarted, with its pod, node and restart count. */
+    static List<String> restarts(KubernetesClient client) {
         return client.pods().inAnyNamespace().list().getItems().stream()
-                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-                .mapToInt(ContainerStatus::getRestartCount)
-                .sum();
+                .flatMap(pod -> pod.getStatus().getContainerStatuses().stream()
+                        .filter(container -> container.getRestartCount() > 0)
+                        .map(container -> describe(pod, container)))
+                .toList();
+    }
+
+    private static String describe(Pod pod, ContainerStatus container) {
+        return "%s of %s/%s on %s: %d restarts"
+                .formatted(
+                        container.getName(),
+                        pod.getMetadata().getNamespace(),
+                        pod.getMetadata().getName(),
+                        pod.getSpec().getNodeName(),
+                        container.getRestartCount());
     }
 
     /** Returns the load balancer address of the Service, or an empty string if it has none yet. */
