@@ -1,15 +1,15 @@
 ---
 outcome: "FAILED"
-commit: "8c8fbb2c"
-inputs: "79106ae92319156d"
+commit: "ffe20db8"
+inputs: "485b99e8315193e8"
 date: "2027-01-04"
 hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 339
+seconds: 350
 figures:
-- "adding a node took 2.1 s"
+- "adding a node took 1.5 s"
 - "a Service was reachable by DNS name, ClusterIP, NodePort and LoadBalancer"
-- "a frozen node became NotReady after 47 s, and Ready 11 s after thawing"
-- "a killed node's load balancer address moved after 4 s; the node became NotReady\
-  \ after 49 s, and ran a ready pod 70 s after its restart"
+- "a disconnected node became NotReady after 46 s, and Ready 0 s after reconnecting"
+- "a frozen node became NotReady after 49 s, and Ready 11 s after thawing"
 problems:
-- "Failed: `cutOff_reconnected_comesBack`: expected: 0 but was: 1"
+- "Failed: `killed_started_comesBack`: Condition with Lambda expression in io.hcp.e2e.nightly.under.UnderNodesE2E\
+  \ was not fulfilled within 2 minutes."
