@@ -13,6 +13,7 @@ import io.hcp.testbed.under.Outside;
 import io.hcp.testbed.under.UnderCluster;
 import io.hcp.testbed.under.UnderClusterExtension;
 import io.hcp.testbed.under.UnderNode;
+import io.hcp.testbed.under.host.Names;
 import io.hcp.testbed.under.image.Image;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -216,6 +217,8 @@ class UnderNodesE2E {
     void killed_started_comesBack(TestReporter reporter) {
         UnderNode node = announcing();
         String address = Web.address(client);
+        List<String> cgroups = containerCgroups(node);
+        assertThat(cgroups).isNotEmpty();
         try (Outside outside = cluster.outside()) {
             assertThat(get(outside.command(), address)).isTrue();
             long begun = System.nanoTime();
@@ -227,6 +230,9 @@ class UnderNodesE2E {
             double noticed = tell("killed: not ready", begun);
             begun = System.nanoTime();
             node.start();
+            assertThat(containerCgroups(node))
+                    .as("cgroups from before the power-off")
+                    .doesNotContainAnyElementsOf(cgroups);
             // Right after the start, the reported status can still be stale.
             await().atMost(SOON)
                     .until(() -> node.isReady() && !Web.readyOn(client, node).isEmpty());
@@ -240,6 +246,17 @@ class UnderNodesE2E {
                             noticed,
                             back));
         }
+    }
+
+    /** Returns the cgroups of the node's containers, which are named after the 64 hex digits of a container ID. */
+    private List<String> containerCgroups(UnderNode node) {
+        String pattern = ".*/" + Names.namespace(cluster.nodes().indexOf(node) + 1) + "/.*/[0-9a-f]{64}";
+        List<String> find = List.of("find", "/sys/fs/cgroup", "-regextype", "egrep", "-regex", pattern);
+        return CommandLine.run(SOON, Map.of(), find)
+                .output()
+                .lines()
+                .filter(line -> line.matches(pattern))
+                .toList();
     }
 
     /** The node that MetalLB chose for the Service. */

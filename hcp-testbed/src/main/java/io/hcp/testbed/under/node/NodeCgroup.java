@@ -1,10 +1,14 @@
 package io.hcp.testbed.under.node;
 
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
+import io.hcp.core.internal.time.Time;
 import io.hcp.testbed.under.host.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,6 +20,7 @@ import java.util.stream.Stream;
 final class NodeCgroup {
     private static final Path TOP = Path.of("/sys/fs/cgroup");
     private static final Path UNIFIED = TOP.resolve("cgroup.controllers");
+    private static final Duration EXIT_LIMIT = Duration.ofSeconds(30);
 
     private final String name;
 
@@ -23,7 +28,9 @@ final class NodeCgroup {
         this.name = name;
     }
 
+    /** Creates the node's cgroups, without those of an earlier boot. */
     void create() {
+        removeEarlier();
         for (Path hierarchy : hierarchies()) {
             Path group = hierarchy.resolve(name);
             Path system = group.resolve("system");
@@ -41,6 +48,26 @@ final class NodeCgroup {
                 new CgroupDelegation(CgroupDelegation.KERNEL, hierarchy).delegateTo(group);
             }
         }
+    }
+
+    /**
+     * Removes the cgroups that a power-off has left. A real machine boots without them, and a starting kubelet spends
+     * about six seconds on each cgroup of a dead container. The kernel refuses the removal while processes still exit.
+     */
+    private void removeEarlier() {
+        for (Path hierarchy : hierarchies()) {
+            Path group = hierarchy.resolve(name);
+            if (!Time.system().until(EXIT_LIMIT, () -> !Files.exists(group) || remove(group))) {
+                throw new HcpException(
+                        ErrorKind.TIMEOUT,
+                        "cgroup " + group + " still has processes after " + EXIT_LIMIT.toSeconds() + " s",
+                        "power the node off before starting it");
+            }
+        }
+    }
+
+    private static boolean remove(Path group) {
+        return Shell.attempt("find", group.toString(), "-type", "d", "-delete").exitCode() == 0;
     }
 
     /** Returns shell commands that move the calling shell into the node's cgroup. */
