@@ -23,7 +23,7 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
      * them then.
      */
     public List<ClusterObject> plan(ClusterPlanBuilder plan) {
-        return plan(plan, reason -> plan.add(steps.roll(), reason + steps.rollWarning(plan)));
+        return plan(plan, reason -> steps.addRoll(plan, reason));
     }
 
     /** Like {@link #plan}, for a plan that restarts the members later anyway. */
@@ -101,7 +101,7 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
      */
     public void planAfterRollout(ClusterPlanBuilder plan) {
         if (plan.has(StepIds.ADD_MEMBERS) || plan.has(StepIds.RECOVER_DATASTORE)) {
-            plan.add(steps.roll(), "so that each member starts with the full member list" + steps.rollWarning(plan));
+            steps.addRoll(plan, "so that each member starts with the full member list");
         }
     }
     /**

@@ -73,7 +73,17 @@ public record EtcdSteps(
         });
     }
 
-    public ClusterStep roll() {
+    /** Adds a rolling restart of the members to the plan. */
+    void addRoll(ClusterPlanBuilder plan, String reason) {
+        plan.add(roll(), reason + rollWarning(plan));
+    }
+
+    /** Adds one of several rolling restarts to the plan; {@code occasion} makes its id unique. */
+    public void addRoll(ClusterPlanBuilder plan, String occasion, String reason) {
+        plan.add(roll().qualified(occasion), reason + rollWarning(plan));
+    }
+
+    private ClusterStep roll() {
         return ClusterStep.of(
                         StepIds.ROLL_DATASTORE,
                         ClusterPlanBuilder.ETCD_ROLL,
@@ -86,7 +96,7 @@ public record EtcdSteps(
     }
 
     /** Returns a warning to append to the reason of {@link #roll}; empty with one member or an etcd connector. */
-    public String rollWarning(ClusterPlanBuilder plan) {
+    private String rollWarning(ClusterPlanBuilder plan) {
         return PodTopology.members(plan.spec()) > 1
                         && roller.connections().connectors().get().etcd().isEmpty()
                 ? ". Warning: without an etcd connector, writes can time out while the leader restarts; add"

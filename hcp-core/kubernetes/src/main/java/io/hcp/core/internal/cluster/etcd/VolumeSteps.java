@@ -34,14 +34,14 @@ public record VolumeSteps(VolumeGrowth growth, ObjectCache cache, ClusterJournal
      * What a plan has to do for the volumes.
      *
      * @param quotaFits whether the present volumes are large enough for the desired quota
-     * @param resumedRoll the rolling update for members that an interrupted step has left without a StatefulSet
+     * @param orphanedEtcd the steps of an etcd whose members an interrupted step has left without a StatefulSet
      */
     public record Pending(
             Optional<ClusterStep> step,
             String reason,
             Optional<Obstacle> blocker,
             boolean quotaFits,
-            Optional<ClusterStep> resumedRoll) {
+            Optional<EtcdSteps> orphanedEtcd) {
         public static final Pending NONE = new Pending(Optional.empty(), "", Optional.empty(), true, Optional.empty());
 
         public void addTo(ClusterPlanBuilder plan) {
@@ -50,9 +50,9 @@ public record VolumeSteps(VolumeGrowth growth, ObjectCache cache, ClusterJournal
 
         /** A new StatefulSet adopts orphaned members, but does not update them. */
         public void addAfterStart(ClusterPlanBuilder plan) {
-            resumedRoll
+            orphanedEtcd
                     .filter(any -> !plan.hasAny(StepIds.ROLL_DATASTORE))
-                    .ifPresent(roll -> plan.add(roll, "the members may have outdated settings"));
+                    .ifPresent(steps -> steps.addRoll(plan, "the members may have outdated settings"));
         }
     }
 
@@ -81,7 +81,7 @@ public record VolumeSteps(VolumeGrowth growth, ObjectCache cache, ClusterJournal
                 existing.smallest().stream()
                         .allMatch(present -> present.bytes() / 2
                                 >= EtcdQuota.of(spec.dataStore().etcd()).bytes()),
-                Optional.of(etcd.roll()).filter(any -> set.isEmpty() && wasInterrupted()));
+                Optional.of(etcd).filter(any -> set.isEmpty() && wasInterrupted()));
     }
 
     /** Omits the claim of a stranded member, which is replaced, and claims that remain from a manual scale-up. */

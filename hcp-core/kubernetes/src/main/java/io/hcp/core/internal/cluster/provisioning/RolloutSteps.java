@@ -33,7 +33,7 @@ public record RolloutSteps(
         boolean withEtcd = rollsEtcd && plan.spec().dataStore().name().isEmpty();
         plan.add(certificates.issue().qualified(keys), "and the files that the pods mount");
         if (withEtcd) {
-            plan.add(etcd.roll().qualified(keys), "one member at a time" + etcd.rollWarning(plan));
+            etcd.addRoll(plan, keys, "one member at a time");
         }
         plan.add(controlPlane.roll().qualified(keys), "one replica at a time");
         plan.add(readiness.awaitReplacement(withEtcd).qualified(keys), "until no old replica is left");
@@ -44,8 +44,7 @@ public record RolloutSteps(
     public void planAfterReplicas(ClusterPlanBuilder plan, boolean rollsEtcd) {
         String version = plan.version().toString();
         if (rollsEtcd) {
-            plan.add(
-                    etcd.roll().qualified(version), "last, because etcd cannot be downgraded" + etcd.rollWarning(plan));
+            etcd.addRoll(plan, version, "last, because etcd cannot be downgraded");
         }
         plan.add(readiness.awaitReplacement(rollsEtcd).qualified(version), "until no old replica is left");
         plan.add(bootstrap.publish().qualified(version), "the add-ons, and the configuration that kubeadm reads");

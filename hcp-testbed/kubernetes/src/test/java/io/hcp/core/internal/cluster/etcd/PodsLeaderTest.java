@@ -1,6 +1,8 @@
 package io.hcp.core.internal.cluster.etcd;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
@@ -54,6 +56,42 @@ class PodsLeaderTest {
                     .allSatisfy(reason -> assertThat(reason)
                             .contains("Warning: without an etcd connector", "etcd(new GrpcEtcdConnector())"));
         }
+    }
+
+    @Test
+    void plan_interruptedVolumeGrowthWithoutConnector_warnsOfTheRoll() {
+        TenantControlPlane larger = interruptGrowthWithoutStatefulSet();
+
+        try (HostedControlPlanes hcp = withoutConnector()) {
+            assertThat(etcdRolls(hcp.plan(larger)).map(PlanStep::reason))
+                    .singleElement(STRING)
+                    .contains("Warning: without an etcd connector");
+        }
+    }
+
+    /** Crashes one write later in each growth, until etcd is left without a StatefulSet. Returns the last spec. */
+    private TenantControlPlane interruptGrowthWithoutStatefulSet() {
+        TenantControlPlane spec = ACME;
+        for (int write = 1; write <= 30; write++) {
+            try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
+                hcp.apply(spec).awaitReady(LIMIT);
+            }
+            spec = GrowingPods.sized(ACME, (8 + write) + "Gi");
+            applyAndCrash(spec, write);
+            if (!world.objects().containsKey(GrowingPods.SET)) {
+                return spec;
+            }
+        }
+        throw new AssertionError("no crash left etcd without a StatefulSet");
+    }
+
+    private void applyAndCrash(TenantControlPlane spec, int write) {
+        Throwable unused = catchThrowable(() -> {
+            try (HostedControlPlanes hcp = InMemoryPods.on(world.open().crashAt(write, true))) {
+                hcp.apply(spec).awaitReady(LIMIT);
+            }
+        });
+        world.time().advance(UnderWorld.LEASE_LASTS);
     }
 
     @Test
