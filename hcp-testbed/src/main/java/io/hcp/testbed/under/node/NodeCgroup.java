@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 final class NodeCgroup {
     private static final Path TOP = Path.of("/sys/fs/cgroup");
     private static final Path UNIFIED = TOP.resolve("cgroup.controllers");
+    private static final Path HYBRID = TOP.resolve("unified");
     private static final Duration EXIT_LIMIT = Duration.ofSeconds(30);
 
     private final String name;
@@ -55,7 +56,9 @@ final class NodeCgroup {
      * about six seconds on each cgroup of a dead container. The kernel refuses the removal while processes still exit.
      */
     private void removeEarlier() {
-        for (Path hierarchy : hierarchies()) {
+        // Beside cgroup v1, runc also uses the hybrid hierarchy, which has no controllers.
+        for (Path hierarchy :
+                Stream.concat(hierarchies().stream(), Stream.of(HYBRID)).toList()) {
             Path group = hierarchy.resolve(name);
             if (!Time.system().until(EXIT_LIMIT, () -> !Files.exists(group) || remove(group))) {
                 throw new HcpException(
