@@ -138,9 +138,11 @@ class UnderNodesE2E {
         UnderNode node = cluster.nodes().get(1);
         Pod pod = Web.readyOn(client, node).get(0);
         List<String> restarts = Web.restarts(client);
+        assertThat(resolvesHost(node)).isTrue();
         long begun = System.nanoTime();
         node.cutOff();
         assertThat(pings(node)).isFalse();
+        assertThat(resolvesHost(node)).as("the host answers the node's ARP").isFalse();
         assertThat(node.exec("pgrep", "httpd").output())
                 .as("the node's pods keep running")
                 .isNotBlank();
@@ -319,6 +321,12 @@ class UnderNodesE2E {
 
     private static boolean pings(UnderNode node) {
         return run(List.of(), "busybox", "ping", "-c", "1", "-W", "1", node.address());
+    }
+
+    private boolean resolvesHost(UnderNode node) {
+        CommandLine.Result result =
+                node.exec("busybox", "arping", "-c", "1", "-w", "1", "-I", "eth0", cluster.hostAddress());
+        return result.exitCode() == 0;
     }
 
     private static boolean run(List<String> prefix, String... command) {

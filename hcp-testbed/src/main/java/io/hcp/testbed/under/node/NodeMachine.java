@@ -116,9 +116,10 @@ public final class NodeMachine {
      */
     public void plug(boolean plugged) {
         if (plugged) {
-            Shell.run("ip", "link", "set", cable(), "master", Names.BRIDGE);
+            Shell.run("ip", "link", "set", cable(), "master", Names.BRIDGE, "arp", "on");
         } else {
-            Shell.run("ip", "link", "set", cable(), "nomaster");
+            // With ARP, the host would answer on the detached device, and then accept the machine's packets.
+            Shell.run("ip", "link", "set", cable(), "nomaster", "arp", "off");
         }
     }
 
