@@ -11,6 +11,9 @@ import io.hcp.testbed.CommandLine;
 import io.hcp.testbed.Kubectl;
 import io.hcp.testbed.Programs;
 import io.hcp.testbed.under.UnderClusterExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -18,6 +21,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 @EndToEnd(
         name = "creation-burst",
@@ -33,17 +37,20 @@ class CreationBurstE2E {
             UnderClusterExtension.shared(options -> options.nodes(3).volumesPerNode(BURST * NAMESPACES.size()));
 
     @Test
-    void apply_tenTenantsAtOnce_eachAcceptsWritesOnceReady(TestReporter reporter) {
+    void apply_tenTenantsAtOnce_eachAcceptsWritesOnceReady(@TempDir Path directory, TestReporter reporter)
+            throws IOException {
+        Path objects = Files.writeString(directory.resolve("objects.yaml"), configMaps());
         int running = 0;
         for (String namespace : NAMESPACES) {
             Tenants.createNamespace(UNDER.cluster().client(), namespace);
             try (Tenants tenants = new Tenants(UNDER.cluster(), namespace, namespace)) {
+                tenants.hcp().install();
                 long begun = System.nanoTime();
                 List<ControlPlane> created = IntStream.range(0, BURST)
                         .mapToObj(number -> tenants.hcp().apply(spec(namespace + number)))
                         .toList();
                 for (ControlPlane plane : created) {
-                    CommandLine.Result written = write(plane.awaitReady(LIMIT));
+                    CommandLine.Result written = write(plane.awaitReady(LIMIT), objects);
                     assertThat(written.exitCode())
                             .as("writing to %s: %s", plane.spec().name(), written.output())
                             .isZero();
@@ -51,7 +58,7 @@ class CreationBurstE2E {
                 long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds();
                 Figure.publish(
                         reporter,
-                        "beside %d running tenants, %d new ones were ready and had accepted writes after %d s"
+                        "with %d tenants already running, %d new ones were ready and had accepted writes after %d s"
                                 .formatted(running, BURST, seconds));
             }
             running += BURST;
@@ -66,12 +73,15 @@ class CreationBurstE2E {
                 .build();
     }
 
-    private static CommandLine.Result write(ControlPlane plane) {
-        String objects = IntStream.range(0, WRITES)
+    private static String configMaps() {
+        return IntStream.range(0, WRITES)
                 .mapToObj("---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: object-%d}}\n"::formatted)
                 .collect(Collectors.joining());
+    }
+
+    private static CommandLine.Result write(ControlPlane plane, Path objects) {
         try (Kubectl kubectl = new Kubectl(plane.kubeconfig(k -> k.user("jane")))) {
-            return kubectl.apply(objects);
+            return kubectl.run(LIMIT, "create", "--validate=false", "-f", objects.toString());
         }
     }
 }
