@@ -1,6 +1,7 @@
 package io.hcp.e2e.nightly.under;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.fabric8.kubernetes.api.model.Pod;
@@ -221,6 +222,8 @@ class UnderNodesE2E {
         String address = Web.address(client);
         List<String> cgroups = containerCgroups(node);
         assertThat(cgroups).isNotEmpty();
+        String mac = macAddress(node);
+        assertThatThrownBy(node::start).hasMessageContaining("already powered on");
         try (Outside outside = cluster.outside()) {
             assertThat(get(outside.command(), address)).isTrue();
             long begun = System.nanoTime();
@@ -238,6 +241,7 @@ class UnderNodesE2E {
             // Right after the start, the reported status can still be stale.
             await().atMost(SOON)
                     .until(() -> node.isReady() && !Web.readyOn(client, node).isEmpty());
+            assertThat(macAddress(node)).isEqualTo(mac);
             double back = tell("started: it is ready and so are its pods", begun);
             Figure.publish(
                     reporter,
@@ -248,6 +252,10 @@ class UnderNodesE2E {
                             noticed,
                             back));
         }
+    }
+
+    private static String macAddress(UnderNode node) {
+        return node.exec("ip", "-brief", "link", "show", "eth0").orThrow().replaceFirst("(?s).* (\\S{17}) .*", "$1");
     }
 
     /** Returns the cgroups of the node's containers, which are named after the 64 hex digits of a container ID. */

@@ -1,5 +1,8 @@
 package io.hcp.testbed.under.host;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** The Linux bridge that connects the nodes, the host, and the network namespaces outside the cluster. */
 public final class Bridge {
     private Bridge() {}
@@ -58,14 +61,21 @@ public final class Bridge {
     public static void plug(String namespace, String cable, String address) {
         Shell.script("""
                 ip netns add %1$s
-                ip link add %2$s type veth peer name eth0 netns %1$s
+                ip link add %2$s type veth peer name eth0 address %5$s netns %1$s
                 ip link set %2$s master %3$s up
                 ip -n %1$s -batch - <<'E'
                 link set lo up
                 addr add %4$s/16 dev eth0
                 link set eth0 up
                 E
-                """.formatted(namespace, cable, Names.BRIDGE, address));
+                """.formatted(namespace, cable, Names.BRIDGE, address, macAddress(address)));
+    }
+
+    /** Derives a MAC address from an IPv4 address, so that a machine keeps it when it restarts. */
+    private static String macAddress(String address) {
+        return Stream.of(address.split("\\."))
+                .map(octet -> "%02x".formatted(Integer.parseInt(octet)))
+                .collect(Collectors.joining(":", "02:68:", ""));
     }
 
     /**

@@ -29,7 +29,7 @@ final class NodeCgroup {
         this.name = name;
     }
 
-    /** Creates the node's cgroups, without those of an earlier boot. */
+    /** Removes the cgroups of the previous boot, and creates new ones. */
     void create() {
         removeEarlier();
         for (Path hierarchy : hierarchies()) {
@@ -53,18 +53,18 @@ final class NodeCgroup {
 
     /**
      * Removes the cgroups that a power-off has left. A real machine boots without them, and a starting kubelet spends
-     * about six seconds on each cgroup of a dead container. The kernel refuses the removal while processes still exit.
+     * about six seconds on each cgroup of a dead container. The kernel refuses the removal while processes are still exiting.
      */
     private void removeEarlier() {
-        // Beside cgroup v1, runc also uses the hybrid hierarchy, which has no controllers.
+        // In hybrid mode, runc also creates cgroups in the v2 hierarchy.
         for (Path hierarchy :
                 Stream.concat(hierarchies().stream(), Stream.of(HYBRID)).toList()) {
             Path group = hierarchy.resolve(name);
             if (!Time.system().until(EXIT_LIMIT, () -> !Files.exists(group) || remove(group))) {
                 throw new HcpException(
                         ErrorKind.TIMEOUT,
-                        "cgroup " + group + " still has processes after " + EXIT_LIMIT.toSeconds() + " s",
-                        "power the node off before starting it");
+                        "cgroup " + group + " could not be removed within " + EXIT_LIMIT.toSeconds() + " s",
+                        "end the processes that its cgroup.procs files list");
             }
         }
     }

@@ -63,6 +63,9 @@ public final class NodeMachine {
 
     /** Powers the machine on. */
     public synchronized void start() {
+        if (isRunning()) {
+            throw new HcpException(ErrorKind.BLOCKED, "node " + name + " is already powered on", "kill it first");
+        }
         Shell.script("mkdir -p %1$s/etc %1$s/etc.work %1$s/log/pods %1$s/lib".formatted(directory));
         Path init = Shell.unpack(NodeMachine.class, "init.sh", directory.resolve("init.sh"));
         cgroup.create();
@@ -118,7 +121,7 @@ public final class NodeMachine {
         if (plugged) {
             Shell.run("ip", "link", "set", cable(), "master", Names.BRIDGE, "arp", "on");
         } else {
-            // With ARP, the host would answer on the detached device, and then accept the machine's packets.
+            // If ARP stayed enabled, the host would answer on the detached device and accept the machine's packets.
             Shell.run("ip", "link", "set", cable(), "nomaster", "arp", "off");
         }
     }
