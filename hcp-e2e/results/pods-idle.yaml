@@ -1,14 +1,12 @@
 ---
-outcome: "FAILED"
-commit: "48f49fe1"
-inputs: "be32e0d39d65184f"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 827
+outcome: "PASSED"
+commit: "6664f40b"
+inputs: "4528eb4ed235b7af"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 617
 figures:
-- "beside ten others, an idle tenant with one replica used 55 mCPU and 190 MiB of\
-  \ anonymous memory: 0.60 times the CPU and 0.71 times the memory of the same tenant\
+- "beside ten others, an idle tenant with one replica used 24 mCPU and 188 MiB of\
+  \ anonymous memory: 0.58 times the CPU and 0.72 times the memory of the same tenant\
   \ with kubeadm's flags"
-problems:
-- "Failed: `idle_comparedWithKubeadm`: Expecting actual: 0.6013539421594887 to be\
-  \ less than or equal to: 0.6"
+problems: []
