@@ -1,12 +1,13 @@
 ---
-outcome: "PASSED"
-commit: "06296a0a"
-inputs: "790d11e1ce5a9500"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 75
-figures:
-- "admitting tenant number 60 took 11 etcd requests, the same as number 5, and 0.87\
-  \ times as long; the p99 latency of a tenant's updates was 57 ms alone, and 96 ms\
-  \ while another tenant made 34839 writes"
-problems: []
+outcome: "FAILED"
+commit: "73298242"
+inputs: "39614283c31ac24a"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 35
+figures: []
+problems:
+- "Failed: `sixtyTenants_oneOfWhichWritesAllTheTime`: No value present"
+- "Failed: `EtcdNeighboursE2E`: [processes left behind by EtcdNeighboursE2E] Expecting\
+  \ empty but was: [\"12766 kube-apiserver\", \"12836 kube-scheduler\", \"12837 kube-controller-manager\"\
+  , \"12917 kube-apiserver\", \"12985 kube-scheduler\", ..."
