@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "8329159c"
-inputs: "e945d89a4ca9ae58"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 89
+commit: "178ef257"
+inputs: "95b15f9b01d70969"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 96
 figures:
-- "2 nodes joined the tenant at https://10.203.0.1:26868, and `exec` worked; it worked\
-  \ again 0.6 s after the restarted control plane was ready"
+- "2 nodes joined the tenant at https://10.203.0.1:27306, and `exec` worked; it worked\
+  \ again 0.4 s after the restarted control plane was ready"
 problems: []
