@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "f9df4bc0"
-inputs: "29376e3a17740b2f"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 114
+commit: "946ae030"
+inputs: "5f3e646da969e927"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 69
 figures:
 - "14 kinds of step were interrupted by 28 kills; the next JVM always resumed with\
   \ the same CA and data, and no process was orphaned"
