@@ -1,12 +1,11 @@
 ---
-outcome: "MISSED_GOAL"
-commit: "e7d0f4d9"
-inputs: "4512fd9f6364a1e4"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 86
+outcome: "PASSED"
+commit: "be7bc98a"
+inputs: "a6bf3f9c57710391"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 41
 figures:
-- "`hcp get` takes 2.81 s, 15.6 times as long as `kubectl get`, and 12.1 s the first\
-  \ time; `hcp --help` takes 0.99 s"
-problems:
-- "`cli-start.goal-get-seconds` is 2.81, the goal is 1.5"
+- "`hcp get` takes 1.24 s, 17.4 times as long as `kubectl get`, and 5.5 s the first\
+  \ time; `hcp --help` takes 0.38 s"
+problems: []
