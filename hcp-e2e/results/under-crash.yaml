@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "06296a0a"
-inputs: "0b18b3d51c53ad00"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 97
+commit: "3e52b49b"
+inputs: "912d5c89d73c8148"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 51
 figures:
-- "all 94 host resources of the cluster were removed 0.8 s after SIGKILL"
+- "all 94 host resources of the cluster were removed 0.5 s after SIGKILL"
 - "when the cleanup process was killed too, the next start removed the leftovers"
 problems: []
