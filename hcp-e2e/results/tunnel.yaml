@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "5a44ddb2"
-inputs: "0220360b10da593b"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 170
+commit: "4d6809d6"
+inputs: "4f7a60f5c9697197"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 106
 figures:
-- "2 nodes started, joined and became ready in 13.5 s"
+- "2 nodes started, joined and became ready in 6.8 s"
 - "during a rollout of 3 replicas, 0 calls to the nodes failed"
 - "0 packets to the nodes bypassed Konnectivity"
 problems: []
