@@ -17,6 +17,7 @@ import io.hcp.api.etcd.Octets;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.usage.ApiUsage;
 import io.hcp.api.usage.Latency;
+import io.hcp.api.usage.TenantUsage;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.datastore.EtcdTenancy;
 import io.hcp.datastore.etcd.GrpcEtcdConnector;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -170,14 +172,17 @@ class EtcdNeighboursE2E {
         }
     }
 
-    /** Prints the datastore latency that the library reports for the quiet tenant. */
+    /**
+     * Prints the datastore latency that the library reports for the quiet tenant. The tenant writes during the whole
+     * window, because an idle API server sends requests to its datastore only every ten seconds.
+     */
     private static void tellReported(HostedControlPlanes hcp) {
-        Latency datastore = hcp.get("quiet")
-                .orElseThrow()
-                .usage(WINDOW)
-                .api()
-                .flatMap(ApiUsage::datastore)
-                .orElseThrow();
+        CompletableFuture<TenantUsage> usage = CompletableFuture.supplyAsync(
+                () -> hcp.get("quiet").orElseThrow().usage(WINDOW));
+        while (!usage.isDone()) {
+            Duration unused = changes(hcp, "quiet");
+        }
+        Latency datastore = usage.join().api().flatMap(ApiUsage::datastore).orElseThrow();
         System.out.println("  reported meanwhile of the other tenant's datastore: " + datastore);
     }
 
