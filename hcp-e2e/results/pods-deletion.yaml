@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "020c238b"
-inputs: "425e6bd53243af52"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 134
+commit: "88485280"
+inputs: "95c1a50afa66ae51"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 98
 figures:
-- "deleting a tenant took 1.07 times as long as killing its pods"
+- "deleting a tenant took 0.94 times as long as killing its pods"
 problems: []
