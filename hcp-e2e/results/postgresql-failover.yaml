@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "4fbdc3f7"
-inputs: "1d5299c1cc11a637"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 139
+commit: "42ed2dce"
+inputs: "3f9c60e692334c59"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 108
 figures:
-- "writes succeeded again after 1 s, and all watches had all events after 29 s; kine\
+- "writes succeeded again after 1 s, and all watches had all events after 31 s; kine\
   \ restarted 1 times"
-- "writes succeeded 2 s after new sessions were writable again"
+- "writes succeeded 0 s after new sessions were writable again"
 problems: []
