@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "06296a0a"
-inputs: "0e273a740ec2eeb5"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 292
+commit: "70ee6916"
+inputs: "52c15bec8798daf8"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 128
 figures:
 - "finishing and rolling back a rotation were both checked after a kill at each of\
   \ 132 writes"
