@@ -84,7 +84,7 @@ class FoundCombinationsTest {
     void olderCopyOfEverything_andTheDataIsLost_doesNotUndoARotation() {
         assertThat(
                         run(
-                                "1016,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_APPLY:4236:8000,ROTATE:7695:180000,KUBECTL_DELETE_CLAIM:2653:1000,OLDER_COPY:3789:0"))
+                                "1016,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,KUBECTL_APPLY:4236:8000,ROTATE:7695:240000,KUBECTL_DELETE_CLAIM:2653:1000,OLDER_COPY:3789:0"))
                 .contains("EVERYTHING", "remedy: restore Secrets");
     }
 

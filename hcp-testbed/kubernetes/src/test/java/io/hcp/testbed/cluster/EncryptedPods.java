@@ -60,8 +60,12 @@ public abstract class EncryptedPods extends RemediedPods {
                 .toList();
     }
 
+    /** Returns the UIDs of the pods that are not terminating. */
     protected List<String> podUids() {
-        return pods().stream().map(pod -> pod.uid().orElseThrow()).toList();
+        return pods().stream()
+                .filter(pod -> !pod.isDeleting())
+                .map(pod -> pod.uid().orElseThrow())
+                .toList();
     }
 
     /** Returns the versions that pods run, such as {@code etcd:v3.6} and {@code kube-apiserver:v1.36.3}. */
