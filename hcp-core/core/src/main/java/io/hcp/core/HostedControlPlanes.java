@@ -16,14 +16,11 @@ import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Plan;
 import io.hcp.api.progress.HcpListener;
-import io.hcp.api.spi.ControlPlaneBackend;
 import io.hcp.api.usage.FleetUsage;
 import io.hcp.api.usage.UsageMeter;
 import io.hcp.core.internal.engine.Engine;
-import io.hcp.core.internal.engine.EngineBackend;
 import io.hcp.core.internal.engine.TenantQueries;
 import io.hcp.core.internal.engine.Updates;
-import io.hcp.core.internal.progress.ListenerDispatch;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,14 +93,7 @@ public final class HostedControlPlanes implements AutoCloseable {
      * @param listener receives all events, such as the progress of operations
      */
     public static HostedControlPlanes on(Backend backend, HcpListener listener) {
-        if (backend instanceof KubernetesBackend pods) {
-            return new HostedControlPlanes(new Engine(pods.open(), new ListenerDispatch(listener)));
-        }
-        if (!(backend instanceof ControlPlaneBackend known)) {
-            throw new IllegalArgumentException(backend.getClass() + " is not a supported backend: it must implement "
-                    + ControlPlaneBackend.class.getName());
-        }
-        return new HostedControlPlanes(new Engine(EngineBackend.of(known), new ListenerDispatch(listener)));
+        return new HostedControlPlanes(BackendEngine.open(backend, listener));
     }
 
     /**
