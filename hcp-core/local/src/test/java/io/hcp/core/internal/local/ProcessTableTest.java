@@ -58,10 +58,13 @@ class ProcessTableTest {
 
     @Test
     void find_markedProcessOfAnotherUser_isIgnored() {
-        assumeTrue(
-                System.getProperty("user.name").equals("root")
-                        || "true".equals(System.getenv("CI")), // CI must not skip
-                "starting a process as another user needs root");
+        boolean runs = System.getProperty("user.name").equals("root")
+                || "true".equals(System.getenv("CI")); // CI must not skip
+        String reason = "starting a process as another user needs root";
+        if (!runs) {
+            System.out.println("skipped: " + reason);
+        }
+        assumeTrue(runs, reason);
         Map<String, String> marks = ProcessTable.marks(directory, Component.ETCD, "0123");
         RunningProcess other = Processes.running(
                 processes.start(marks, "setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "sleep", "1000"));
