@@ -164,10 +164,7 @@ class LostClusterE2E {
         }
     }
 
-    /**
-     * Creates tenants with load balancer addresses from a range that the second under cluster does not have. They are
-     * created one at a time; scenario {@code creation-burst} tests creating them at once.
-     */
+    /** Creates tenants with load balancer addresses from a range that the second under cluster does not have. */
     private static List<Known> createTenants(UnderCluster cluster, S3Bucket bucket, Path directory) throws IOException {
         List<Known> tenants = new ArrayList<>();
         for (String namespace : NAMESPACES) {
@@ -177,31 +174,37 @@ class LostClusterE2E {
             }
             try (HostedControlPlanes hcp = open(cluster, namespace)) {
                 SnapshotBucket snapshots = SnapshotBucket.in(bucket.folder(namespace), directory.resolve(namespace));
-                for (int number = 0; number < TENANTS / NAMESPACES.size(); number++) {
-                    String name = namespace + number;
-                    ControlPlane plane = hcp.apply(TenantControlPlane.builder()
-                                    .name(name)
-                                    .kubernetesVersion(Programs.KUBERNETES_VERSION)
-                                    .controlPlane(profile -> profile.replicas(1))
-                                    .networkProfile(network -> network.hostname(hostname(name)))
-                                    .build())
-                            .awaitReady(LIMIT);
-                    Known tenant = new Known(namespace, name, plane.kubeconfig(k -> k.user("jane")));
-                    write(tenant, hcp, directory);
+                List<ControlPlane> created = IntStream.range(0, TENANTS / NAMESPACES.size())
+                        .mapToObj(number -> namespace + number)
+                        .map(name -> hcp.apply(TenantControlPlane.builder()
+                                .name(name)
+                                .kubernetesVersion(Programs.KUBERNETES_VERSION)
+                                .controlPlane(plane -> plane.replicas(1))
+                                .networkProfile(network -> network.hostname(hostname(name)))
+                                .build()))
+                        .toList();
+                for (ControlPlane plane : created) {
+                    Known tenant = new Known(
+                            namespace,
+                            plane.spec().name(),
+                            plane.awaitReady(LIMIT).kubeconfig(k -> k.user("jane")));
+                    String objects = IntStream.range(0, WRITES)
+                            .mapToObj(number -> "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s-%d}}\n"
+                                    .formatted(tenant.name(), number))
+                            .collect(Collectors.joining());
+                    String unused = kubectl(
+                            tenant,
+                            hcp,
+                            "create",
+                            "--validate=false",
+                            "-f",
+                            Files.writeString(directory.resolve("objects.yaml"), objects)
+                                    .toString());
                     System.out.println("  " + snapshots.take(plane, KEY.recipient()));
                     tenants.add(tenant);
                 }
             }
         }
         return tenants;
-    }
-
-    private static void write(Known tenant, HostedControlPlanes hcp, Path directory) throws IOException {
-        String objects = IntStream.range(0, WRITES)
-                .mapToObj(number -> "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s-%d}}\n"
-                        .formatted(tenant.name(), number))
-                .collect(Collectors.joining());
-        Path file = Files.writeString(directory.resolve("objects.yaml"), objects);
-        String unused = kubectl(tenant, hcp, "create", "--validate=false", "-f", file.toString());
     }
 }
