@@ -21,6 +21,7 @@ final class UnderControllers {
 
     private final UnderWorld world;
     private final UnderPods pods;
+    private final TerminatingReplicas terminating;
     private final UnderStatefulSets statefulSets;
     private final UnderBudgets budgets;
     private final UnderGarbage garbage;
@@ -31,6 +32,7 @@ final class UnderControllers {
     UnderControllers(UnderWorld world) {
         this.world = world;
         this.pods = new UnderPods(world);
+        this.terminating = new TerminatingReplicas(world);
         this.statefulSets = new UnderStatefulSets(world, pods);
         this.budgets = new UnderBudgets(world);
         this.garbage = new UnderGarbage(world);
@@ -63,6 +65,7 @@ final class UnderControllers {
         }
         long before = world.entries().changes();
         garbage.collect();
+        terminating.settle();
         world.machines().settle();
         statefulSets.letClaimsGo();
         workloads(Kind.DEPLOYMENT).forEach(pods::adopt);
@@ -74,6 +77,7 @@ final class UnderControllers {
         settledAt = world.entries().changes() == before ? before : -1;
         settledUntil = Collections.min(List.of(
                 pods.untilChange(),
+                terminating.untilChange(),
                 world.machines().untilChange(),
                 world.volumes().untilChange()));
     }
@@ -117,9 +121,9 @@ final class UnderControllers {
         old.stream()
                 .sorted(Comparator.comparing(pod -> !pods.hasStarted(pod)))
                 .skip(left)
-                .forEach(world.entries()::remove);
+                .forEach(terminating::terminate);
         if (available >= desired) {
-            fresh.stream().skip(desired).forEach(world.entries()::remove);
+            fresh.stream().skip(desired).forEach(terminating::terminate);
         }
         int made = Math.min(fresh.size(), desired);
         Optional<String> refusal = Optional.empty();

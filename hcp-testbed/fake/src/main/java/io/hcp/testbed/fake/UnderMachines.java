@@ -130,7 +130,8 @@ public final class UnderMachines {
         for (ClusterObject object : world.entries().all(Kind.POD)) {
             PodView pod = new PodView(object);
             String node = pod.node().orElse("");
-            boolean ended = (pod.isDeleting() || isOnLostNode(object)) && !keepsTerminating(object);
+            boolean stopped = pod.isDeleting() && !new TerminatingReplicas(world).isDraining(object);
+            boolean ended = (stopped || isOnLostNode(object)) && !keepsTerminating(object);
             if (ended || (pod.isReplica() && !pod.isDeleting() && isLostFor(node, EVICTION))) {
                 world.entries().remove(object);
             } else if (UnderBudgets.isReady(object) && isLostFor(node, GRACE)) {

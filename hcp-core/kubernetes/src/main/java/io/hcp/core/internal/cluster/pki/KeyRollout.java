@@ -96,6 +96,17 @@ public final class KeyRollout {
     }
 
     /**
+     * Whether a replica has other encryption settings than a pod template that encrypts. False if the replica's config
+     * has been deleted, because a rollout deletes it only after it has made this check.
+     */
+    public static boolean hasOtherEncryption(PodView replica, PodView template, TenantSecrets secrets) {
+        Optional<String> config = secrets.encryptionConfig(replica);
+        return !replica.mentions(EncryptionFile.NAME)
+                || writesWithKms(replica) != writesWithKms(template)
+                || (config.isPresent() && !config.equals(secrets.encryptionConfig(template)));
+    }
+
+    /**
      * Returns the tenant's spec and state for the first rollout, or {@code tenant} itself if one rollout is enough. The
      * result keeps the current encryption settings in its spec, but already lists the new key in its encryption state.
      */

@@ -133,7 +133,7 @@ public record ControlPlaneSteps(
     }
     /**
      * Returns the step that rolls out a new encryption key for decryption only. Replicas are configured to encrypt with
-     * the key only after all replicas can decrypt with it.
+     * the key only after all replicas without it are gone, including the terminating ones.
      */
     private ClusterStep shareKey() {
         return ClusterStep.of(StepIds.SHARE_KEY, ClusterPlanBuilder.ROLLOUT, context -> {
@@ -142,8 +142,9 @@ public record ControlPlaneSteps(
             DesiredObjects desired = context.desired(reading);
             certificates.issue(context, reading);
             context.applyAll(desired.controlPlane());
-            return rollout.await(context, reading, StatefulSetView::hasQuorum) + "; "
-                    + certificates.issue(context, context.record());
+            String replicas = rollout.await(context, reading, StatefulSetView::hasQuorum);
+            rollout.awaitOldReplicas();
+            return replicas + "; " + certificates.issue(context, context.record());
         });
     }
 

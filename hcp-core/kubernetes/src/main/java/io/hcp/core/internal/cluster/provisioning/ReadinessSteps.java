@@ -1,14 +1,11 @@
 package io.hcp.core.internal.cluster.provisioning;
 
-import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.cluster.certificates.SecretExposure;
 import io.hcp.core.internal.cluster.certificates.ServedCertificates;
 import io.hcp.core.internal.cluster.encryption.KmsCoverage;
 import io.hcp.core.internal.cluster.etcd.EtcdStart;
 import io.hcp.core.internal.cluster.etcd.MemberReadiness;
 import io.hcp.core.internal.cluster.failover.ReplicaSpread;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.rollout.ApiServers;
 import io.hcp.core.internal.cluster.rollout.Rollout;
@@ -17,7 +14,6 @@ import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.cluster.step.StepContext;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.plan.StepTitles;
-import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.time.Duration;
 
@@ -32,9 +28,6 @@ public record ReadinessSteps(
         KmsCoverage kms,
         ReplicaSpread spread) {
     private static final Duration READY_LIMIT = Duration.ofMinutes(4);
-
-    /** How long to wait for a terminating replica to disappear. This is longer than a normal shutdown takes. */
-    private static final Duration ENDING = Duration.ofMinutes(3);
 
     /**
      * Returns the step that waits until every replica runs the planned Kubernetes version and serves the latest
@@ -65,7 +58,7 @@ public record ReadinessSteps(
         return ClusterStep.of(StepIds.AWAIT_ROLLOUT, ClusterPlanBuilder.ROLLOUT, context -> {
             String versions = await(context, needsAllMembers);
             String served = certificates.await(context.spec());
-            awaitOldReplicas();
+            rollout.awaitOldReplicas();
             return versions + "; " + served;
         });
     }
@@ -73,22 +66,6 @@ public record ReadinessSteps(
     private String await(StepContext context, boolean needsAllMembers) {
         return rollout.await(
                 context, context.record(), needsAllMembers ? StatefulSetView::isReady : StatefulSetView::hasQuorum);
-    }
-
-    /**
-     * Waits until the terminating replicas are gone. A Deployment's status ignores terminating pods, but they still
-     * serve requests and encrypt data with the old keys.
-     */
-    private void awaitOldReplicas() {
-        for (ClusterObject pod : apiServers.workloads().terminatingReplicas()) {
-            StepActivity.show("waiting for pod " + pod.name() + " to terminate");
-            if (!apiServers.workloads().objects().awaitEnd(pod, ENDING)) {
-                throw new HcpException(
-                        ErrorKind.TIMEOUT,
-                        "old replica " + pod.name() + " did not terminate within " + ENDING,
-                        "check its node; if the node is permanently gone, force-delete the pod, then reconcile the tenant");
-            }
-        }
     }
 
     /**
