@@ -96,14 +96,20 @@ public final class KeyRollout {
     }
 
     /**
-     * Whether a replica has other encryption settings than a pod template that encrypts. False if the replica's config
-     * has been deleted, because a rollout deletes it only after it has made this check.
+     * Whether a replica is known to write plaintext, or to encrypt with other settings than the desired ones. False if
+     * its config is damaged or deleted; a rollout deletes the config only after it has made this check.
      */
-    public static boolean hasOtherEncryption(PodView replica, PodView template, TenantSecrets secrets) {
-        Optional<String> config = secrets.encryptionConfig(replica);
-        return !replica.mentions(EncryptionFile.NAME)
-                || writesWithKms(replica) != writesWithKms(template)
-                || (config.isPresent() && !config.equals(secrets.encryptionConfig(template)));
+    public static boolean writesDifferently(PodView replica, EncryptionAtRest desired, TenantSecrets secrets) {
+        if (!replica.mentions(EncryptionFile.NAME) || (desired.kms() && !writesWithKms(replica))) {
+            return true;
+        }
+        try {
+            return secrets.encryptionConfig(replica)
+                    .filter(config -> !EncryptionFile.isSame(EncryptionFile.writing(config), Optional.of(desired)))
+                    .isPresent();
+        } catch (InvalidSpecException e) {
+            return false;
+        }
     }
 
     /**

@@ -143,7 +143,7 @@ public record ControlPlaneSteps(
             certificates.issue(context, reading);
             context.applyAll(desired.controlPlane());
             String replicas = rollout.await(context, reading, StatefulSetView::hasQuorum);
-            rollout.awaitOldReplicas();
+            rollout.oldReplicas().awaitAll();
             return replicas + "; " + certificates.issue(context, context.record());
         });
     }

@@ -58,7 +58,7 @@ public record ReadinessSteps(
         return ClusterStep.of(StepIds.AWAIT_ROLLOUT, ClusterPlanBuilder.ROLLOUT, context -> {
             String versions = await(context, needsAllMembers);
             String served = certificates.await(context.spec());
-            rollout.awaitOldReplicas();
+            rollout.oldReplicas().awaitAll();
             return versions + "; " + served;
         });
     }

@@ -3,10 +3,8 @@ package io.hcp.core.internal.cluster.rollout;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.Pods.Answer;
-import io.hcp.core.internal.cluster.pki.KeyRollout;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
@@ -25,7 +23,6 @@ import io.hcp.core.internal.time.Time;
 import io.hcp.pki.TenantPki;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,9 +44,6 @@ public record Rollout(
      */
     private static final Duration CERTIFICATE_PAUSE = Duration.ofSeconds(2);
 
-    /** How long to wait for a terminating replica to disappear. This is longer than a normal shutdown takes. */
-    private static final Duration ENDING = Duration.ofMinutes(3);
-
     private static final String OTHER_CERTIFICATE = "serves an unexpected certificate";
 
     /**
@@ -64,9 +58,10 @@ public record Rollout(
         desired.statefulSet().ifPresent(set -> watch.awaitEtcd(set, etcdIsDone, deadline));
         DeploymentView deployment = watch.awaitDeployment(desired, DeploymentView::isRolledOut, deadline);
         List<PodView> pods = awaitAnswers(tenant.spec(), deadline);
-        if (tenant.spec().kubernetes().encryptionAtRest().isPresent()) {
-            awaitReplicasWithOtherEncryption(deployment.template());
-        }
+        tenant.spec()
+                .kubernetes()
+                .encryptionAtRest()
+                .ifPresent(encryption -> oldReplicas().awaitOtherWriters(encryption, cache.secrets()));
         deleteOldStartupFiles(context.lease(), deployment);
         String selector = names.replicaLabels().entrySet().stream()
                 .map(label -> label.getKey() + "=" + label.getValue())
@@ -80,40 +75,8 @@ public record Rollout(
         return pods.stream().map(PodView::name).collect(Collectors.joining(", ", "version " + version + " in ", ""));
     }
 
-    /**
-     * Waits until the terminating replicas are gone. A Deployment's status ignores terminating pods, but they still
-     * serve open connections, with the keys that they read at their start.
-     */
-    public void awaitOldReplicas() {
-        awaitEnd(apiServers.workloads().terminatingReplicas());
-    }
-
-    /**
-     * Waits for the terminating replicas that could still write plaintext, or with an earlier key. Other terminating
-     * replicas are ignored, so that one on a lost node does not fail an ordinary change. This compares the replicas'
-     * startup files, so it must run before they are deleted.
-     */
-    private void awaitReplicasWithOtherEncryption(PodView template) {
-        awaitEnd(apiServers.workloads().replicas().stream()
-                .filter(pod -> pod.isDeleting() && KeyRollout.hasOtherEncryption(pod, template, cache.secrets()))
-                .map(PodView::object)
-                .toList());
-    }
-
-    private void awaitEnd(List<ClusterObject> terminating) {
-        List<ClusterObject> oldestFirst = terminating.stream()
-                .sorted(Comparator.comparing(
-                        pod -> pod.text("metadata", "deletionTimestamp").orElseThrow()))
-                .toList();
-        for (ClusterObject pod : oldestFirst) {
-            StepActivity.show("waiting for pod " + pod.name() + " to terminate");
-            if (!apiServers.workloads().objects().awaitEnd(pod, ENDING)) {
-                throw new HcpException(
-                        ErrorKind.TIMEOUT,
-                        "old replica " + pod.name() + " did not terminate within " + ENDING,
-                        "check its node; if the node is permanently gone, force-delete the pod, then reconcile the tenant");
-            }
-        }
+    public OldReplicas oldReplicas() {
+        return new OldReplicas(apiServers.workloads());
     }
 
     /** Pods that are still terminating keep the files that they have mounted. */

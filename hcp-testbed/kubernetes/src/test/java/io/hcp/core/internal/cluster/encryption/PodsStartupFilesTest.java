@@ -10,6 +10,7 @@ import io.hcp.api.model.Rotation;
 import io.hcp.api.model.RotationStage;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanStep;
+import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.StartupFiles;
@@ -21,6 +22,8 @@ import io.hcp.testbed.fake.FakeApiServer;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The files that a replica reads only at its start cannot change under it. */
 @Tag("data-safety")
@@ -47,6 +50,24 @@ class PodsStartupFilesTest extends EncryptedPods {
                 .forEach(world.apiServers()::restart);
 
         assertThat(world.apiServers().ready("acme")).isEqualTo(before);
+    }
+
+    /** Revision 2 has no startup Secret, and a change of encryption does not give it one. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, Blueprint.RENDER_REVISION})
+    void apply_encryptionSwitchedOn_endsOnlyWhenNoReplicaWritesPlaintext(int revision) {
+        create(ACME);
+        edit(
+                OWN,
+                tenant -> TenantResource.with(
+                        tenant, new TenantResource(tenant).record().withRenderRevision(revision)));
+        reconcile();
+
+        apply(ENCRYPTED);
+
+        assertThat(world.apiServers().ready("acme"))
+                .isNotEmpty()
+                .allMatch(server -> server.writeKey().isPresent());
     }
 
     @Test

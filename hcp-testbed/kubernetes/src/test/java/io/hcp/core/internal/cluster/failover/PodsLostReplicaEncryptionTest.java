@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.view.PodView;
 import java.time.Duration;
@@ -42,6 +43,21 @@ class PodsLostReplicaEncryptionTest extends NodeLossFixture {
         world.machines().start("d");
         rest(Duration.ofMinutes(20));
         assertThat(replicas()).isNotEmpty().allMatch(this::encrypts);
+    }
+
+    @Test
+    void apply_blockedChangeOfProviderIsReverted_succeedsWithTheLostReplica() {
+        run(ENCRYPTED);
+        loseNode();
+        TenantControlPlane otherProvider =
+                REDUNDANT.withKubernetes(k -> k.encryptionAtRest(e -> e.provider(EncryptionProvider.AESGCM)));
+        assertThatThrownBy(() -> operator.hcp.apply(otherProvider).awaitReady(LIMIT))
+                .hasMessageContaining("did not terminate");
+
+        operator.hcp.apply(ENCRYPTED).awaitReady(LIMIT);
+
+        assertThat(operator.hcp.plan("acme").steps()).isEmpty();
+        assertThat(replicas()).anyMatch(PodView::isDeleting);
     }
 
     @Test
