@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "f61e11a3"
-inputs: "92cc96fc6ed30a1a"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 271
+commit: "14cbd807"
+inputs: "d20e004d1cac4e89"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 248
 figures:
 - "the numbers of objects in etcd per encryption key were {kms-1=255} after moving\
   \ to KMS and {secretbox-3=256} after moving back; objects were then readable without\
