@@ -1,16 +1,16 @@
 ---
 outcome: "PASSED"
-commit: "17a9c745"
-inputs: "0ca553f6bb192182"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 380
+commit: "cc1c8f95"
+inputs: "dd816f40204f022e"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 336
 figures:
-- "during a rotation, an upgrade and the rollback of a bad release, 0 of 1180 requests\
-  \ failed on new connections and 0 of 2360 on long-lived ones (3 declined and sent\
+- "during a rotation, an upgrade and the rollback of a bad release, 0 of 1114 requests\
+  \ failed on new connections and 0 of 2228 on long-lived ones (3 declined and sent\
   \ again)"
 - "the older copies blocked the tenant until its spec had the version of its data;\
-  \ meanwhile 0 of 301 requests failed on new connections and 0 of 601 on long-lived\
+  \ meanwhile 0 of 267 requests failed on new connections and 0 of 533 on long-lived\
   \ ones"
-- "all 224 acknowledged Secrets were readable, and the first kubeconfig was rejected"
+- "all 209 acknowledged Secrets were readable, and the first kubeconfig was rejected"
 problems: []
