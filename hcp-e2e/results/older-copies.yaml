@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "65895ebd"
-inputs: "f5e9a5eede48e1eb"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 270
+commit: "29ced087"
+inputs: "bb9fe9ca0a14871c"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 244
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\
