@@ -1,19 +1,19 @@
 ---
 outcome: "PASSED"
-commit: "67224b85"
-inputs: "9e0d44067d99743a"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 598
+commit: "d174bf8b"
+inputs: "081066fae1eaa9b9"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 488
 figures:
-- "the API was down for 16 s from DedicatedEtcd to databases, 13 s from databases\
-  \ to shared, 12 s from shared to DedicatedEtcd, 11 s from DedicatedEtcd to shared,\
-  \ 14 s from shared to databases, 17 s from databases to DedicatedEtcd; none of 1225\
+- "the API was down for 11 s from DedicatedEtcd to databases, 10 s from databases\
+  \ to shared, 7 s from shared to DedicatedEtcd, 10 s from DedicatedEtcd to shared,\
+  \ 11 s from shared to databases, 12 s from databases to DedicatedEtcd; none of 1074\
   \ acknowledged Secrets was lost, revisions only rose, and each time a new pod ran\
   \ without a restart of the kubelet"
-- "with 1,000 more objects and a 64 MB heap, the API was down for 20 s, and the plan\
-  \ predicted 20 s"
-- "with 50,000 more objects and a 64 MB heap, the API was down for 67 s, and the plan\
+- "with 1,000 more objects and a 64 MB heap, the API was down for 12 s, and the plan\
+  \ predicted 19 s"
+- "with 50,000 more objects and a 64 MB heap, the API was down for 46 s, and the plan\
   \ predicted 63 s"
-- "the verified copy ran at 937 keys/s, 2.1 times the speed of `etcdctl make-mirror`"
+- "the verified copy ran at 1318 keys/s, 1.4 times the speed of `etcdctl make-mirror`"
 problems: []
