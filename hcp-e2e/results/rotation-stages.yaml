@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "20c00da3"
-inputs: "0243d9e39dbd1fdd"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 637
+commit: "6cef69b9"
+inputs: "35542571223e9b5f"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 577
 figures:
 - "a rotation was rolled back at stage Requested, and after SIGKILL at Distributing,\
   \ Distributed, Issuing and Issued; the original kubeconfig still worked"
