@@ -1,13 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "70ee6916"
-inputs: "52c15bec8798daf8"
+commit: "0a99f7ab"
+inputs: "e2478612e58cd542"
 date: "2027-01-04"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 128
+seconds: 171
 figures:
 - "finishing and rolling back a rotation were both checked after a kill at each of\
-  \ 132 writes"
+  \ 136 writes"
 - "196 runs, each with a delayed response to a different write, reached the same state\
   \ as a run without delays"
 - "309 runs, each killed at a different write, reached the same state as a run without\
