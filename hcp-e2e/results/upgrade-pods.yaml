@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "2a69565f"
-inputs: "5d33c067e8c41c4b"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 228
+commit: "35e8f309"
+inputs: "c077d6742d576ce5"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 78
 figures:
 - "6 pods were kept through an upgrade and a downgrade of the library; 8 deleted or\
   \ edited objects were repaired"
