@@ -1,13 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "d15b1825"
-inputs: "4a1526b6cc53b29f"
+commit: "bfe864d4"
+inputs: "2a393f2be4287514"
 date: "2027-01-04"
 hardware: "2 cores (AMD EPYC), 24 GiB"
 seconds: 46
 figures:
-- "RSA-2048 certificates took 0.55 times as long as openssl generating only the keys,\
-  \ and 2.22 times as long as kubeadm"
-- "ECDSA-P256 certificates took 0.37 times as long as openssl generating only the\
-  \ keys (1.00 without openssl's startup time), and 0.71 times as long as kubeadm"
+- "RSA-2048 certificates took 0.53 times as long as openssl generating only the keys,\
+  \ and 2.04 times as long as kubeadm"
+- "ECDSA-P256 certificates took 0.35 times as long as openssl generating only the\
+  \ keys (0.86 without openssl's startup time), and 0.65 times as long as kubeadm"
 problems: []
