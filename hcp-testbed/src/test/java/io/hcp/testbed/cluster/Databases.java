@@ -30,7 +30,8 @@ import java.util.TreeSet;
 
 /** A PostgreSQL server in memory. As with kine, each database behaves like an etcd. */
 public final class Databases implements PostgresqlConnector {
-    private static final KeyValue FIRST_OBJECT =
+    /** Stands for the objects that an API server creates when it starts. */
+    public static final KeyValue FIRST_OBJECT =
             new KeyValue(Octets.utf8("/registry/namespaces/default"), Octets.utf8("{}"), 0);
 
     /** The fake etcd needs a certificate even where PostgreSQL does not. */

@@ -233,6 +233,9 @@ final class Model {
             return;
         }
         List<FakeEtcd> serving = serving();
+        if (driver == Driver.DEDICATED && authorities.isEmpty()) {
+            serving.forEach(Model::storeFirstObject);
+        }
         serving.forEach(this::checkValues);
         if (write) {
             nextWrite = world.time().nanoTime() + BETWEEN_WRITES.toNanos();
@@ -240,6 +243,13 @@ final class Model {
                     .findFirst()
                     .filter(any -> !policies.contains("Delete"))
                     .ifPresent(this::write);
+        }
+    }
+
+    /** An API server creates objects before any client does. The shared datastores simulate that themselves. */
+    private static void storeFirstObject(FakeEtcd etcd) {
+        if (etcd.entries(KeyRange.only(Databases.FIRST_OBJECT.key())).isEmpty()) {
+            etcd.store(Databases.FIRST_OBJECT);
         }
     }
 
