@@ -445,9 +445,12 @@ final class Model {
                         .toList());
     }
 
-    /** Checks what must hold once the tenant has converged. */
-    void checkAtTheEnd() {
-        keys.requireRepaired();
+    /** Checks what must hold once the tenant has converged, or is beyond repair. */
+    void checkAtTheEnd(boolean isBeyondRepair) {
+        // A tenant that has lost all its data stays blocked, so nothing is written to it, and it serves no client.
+        if (!isBeyondRepair || !serving().isEmpty()) {
+            keys.requireRepaired();
+        }
         restoredPods.requireRepaired();
         keys.check(world.objects());
         serving().forEach(this::checkValues);

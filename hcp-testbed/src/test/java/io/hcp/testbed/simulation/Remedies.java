@@ -153,9 +153,11 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
     }
 
     /** Whether the status correctly reports that the data is lost, and no volume or snapshot has a copy. */
-    boolean isBeyondRepair(ClusterObject tenant) {
+    boolean isBeyondRepair() {
         return model.mayHaveLostData()
-                && problem(tenant).contains("from a snapshot")
+                && model.tenant()
+                        .filter(tenant -> problem(tenant).contains("from a snapshot"))
+                        .isPresent()
                 && claimWithData().isEmpty()
                 && latest().isEmpty();
     }

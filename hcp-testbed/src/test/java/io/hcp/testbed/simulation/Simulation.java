@@ -143,7 +143,7 @@ public final class Simulation {
             actions.sleeps().end();
             converge(model, actions);
         }
-        model.checkAtTheEnd();
+        model.checkAtTheEnd(new Remedies(world, actions, model, snapshots).isBeyondRepair());
         actions.updates().requireNoneLost(history);
         if (history.has(History.Action.OLDER_OBJECT)) {
             actions.commands().objectBackups().requireRepaired();
@@ -246,7 +246,7 @@ public final class Simulation {
                     && processes.stream().noneMatch(SimulatedProcess::isStale)) {
                 return;
             }
-            if (model.tenant().filter(remedies::isBeyondRepair).isPresent()) {
+            if (remedies.isBeyondRepair()) {
                 tell("no remedy: all volumes lost without a snapshot", "");
                 return;
             }
