@@ -116,6 +116,8 @@ public record RestorePlanner(
         if (observed.hasAny(Kind.DEPLOYMENT)) {
             plan.add(deletion.stopControlPlane(), "the stored data will be replaced");
         }
+        // The clear step renders the etcd pods to try their images, and rendering needs the address.
+        plan.add(provisioning.endpoint().steps().expose(), "the tenant needs an address");
         // Also run the clear step if the status lists PersistentVolumeClaims that no longer exist. Otherwise the new,
         // empty volumes would be mistaken for a data loss.
         boolean hasClaims =
@@ -123,7 +125,6 @@ public record RestorePlanner(
         if (hasOwnEtcd && (observed.hasAny(Kind.STATEFUL_SET) || hasClaims)) {
             plan.add(steps.etcd().clear(), "the etcd members start with empty volumes");
         }
-        plan.add(provisioning.endpoint().steps().expose(), "the tenant needs an address");
         plan.add(provisioning.certificates().issue(), "the pods need them");
         if (hasOwnEtcd) {
             plan.add(steps.etcd().seed(restoration), "at a revision higher than any that clients have seen");
