@@ -160,7 +160,7 @@ public record EtcdRevival(
                                     volumes.preexisting().size(),
                                     had,
                                     workloads.names().tenant()),
-                    remedy());
+                    remedy() + (volumes.areAllReplaced() ? VolumeClaims.OLDER_STATUS : ""));
         }
         starter.recordClaimsWithData(lease, claims);
         return Math.min(desired, volumes.members());

@@ -19,17 +19,13 @@ import java.util.Optional;
 public record VolumeBlockers(TenantControlPlane desired, ObservedClusterTenant observed) {
     private static final String SNAPSHOT = "restore the tenant from a snapshot";
 
-    /** A status from before a restore, or from before members were added, does not list the present claims. */
-    private static final String OLDER_STATUS =
-            ". If you restored the status from a backup that is older than these claims, and etcd has served from them, only register the claims";
-
     public Optional<Obstacle> lost() {
         if (volumes().areAllReplaced()) {
             return Optional.of(blocked(
                     gone() + "; they were replaced by new volumes: "
                             + String.join(", ", volumes().names()),
                     "restore the data into them from a backup and " + VolumeClaims.adoption(desired.name()) + ", or "
-                            + SNAPSHOT + OLDER_STATUS));
+                            + SNAPSHOT + VolumeClaims.OLDER_STATUS));
         }
         if (lacksQuorum()) {
             return Optional.of(fewSurvivors());
@@ -85,7 +81,7 @@ public record VolumeBlockers(TenantControlPlane desired, ObservedClusterTenant o
                         + (volumes().recorded().isEmpty() ? "" : " and " + VolumeClaims.adoption(desired.name()))
                         + "; or continue with that member's data, which may lack the latest writes: "
                         + choose(preexisting.get(0)) + "; or " + SNAPSHOT
-                        + (volumes().renewed().isEmpty() ? "" : OLDER_STATUS));
+                        + (volumes().renewed().isEmpty() ? "" : VolumeClaims.OLDER_STATUS));
     }
 
     /**

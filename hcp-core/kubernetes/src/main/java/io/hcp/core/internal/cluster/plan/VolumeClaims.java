@@ -25,6 +25,13 @@ public record VolumeClaims(
     /** The instance for a tenant that has no PersistentVolumeClaims, and whose status lists none. */
     public static final VolumeClaims NONE = of(List.of(), List.of());
 
+    /**
+     * Ends a remedy for claims that the status does not list. A status from before a restore, or from before members
+     * were added, does not list the present claims.
+     */
+    public static final String OLDER_STATUS =
+            ". If you restored the status from a backup that is older than these claims, and etcd has served from them, only register the claims";
+
     /** Creates an instance for which the user has not chosen a PersistentVolumeClaim to recover from. */
     public VolumeClaims(Map<String, String> uids, List<String> deleted, List<String> recorded) {
         this(uids, deleted, recorded, Optional.empty());
