@@ -188,7 +188,9 @@ public record SpecResolver(EgressChoice egress, NamespaceIds userIds, RandomGene
 
     private static TenantControlPlane withLastAddress(
             TenantControlPlane spec, StoredTenant stored, Optional<TenantRecord> known) {
+        // A tenant behind a proxy must not have an address of its own.
         boolean isOmitted = spec.networkProfile().address().isEmpty()
+                && !spec.networkProfile().isRoutedByName()
                 && known.filter(record ->
                                 record.spec().networkProfile().address().isEmpty())
                         .isPresent();

@@ -19,8 +19,10 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.view.ServiceView;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.testbed.cluster.MaintainedPods;
+import io.hcp.testbed.fake.FakeUnderCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,6 +155,27 @@ class PodsSharedAddressTest extends MaintainedPods {
         apply(ACME.withNetworkProfile(
                 n -> n.exposure(ExposureType.LOAD_BALANCER).hostname("acme.k8s.example")));
         assertThat(routes()).isEmpty();
+    }
+
+    @Test
+    void gateway_addedWithKubectlInPlaceOfTheAddress_routesTheTenant() {
+        apply(ACME);
+        maintained();
+        ClusterObject edited = object("TenantControlPlane acme")
+                .orElseThrow()
+                .with(null, "spec", "networkProfile", "address")
+                .with("ClusterIP", "spec", "networkProfile", "exposure")
+                .with("acme.k8s.example", "spec", "networkProfile", "hostname")
+                .with(Map.of("name", "shared", "namespace", "gateways"), "spec", "networkProfile", "gateway");
+
+        try (FakeUnderCluster user = world.open();
+                Lease lease = user.acquire("kubectl")) {
+            ClusterObject unused = user.objects().replace(lease, edited);
+        }
+        pass(Duration.ofMinutes(1));
+
+        assertThat(hcp.get("acme").orElseThrow().endpoint()).hasToString("https://acme.k8s.example:443");
+        assertThat(phase("acme")).isEqualTo("Ready");
     }
 
     @Test
