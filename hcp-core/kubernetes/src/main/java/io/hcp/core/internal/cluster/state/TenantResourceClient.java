@@ -173,13 +173,17 @@ public final class TenantResourceClient {
 
     /** Stores the corrected state, which earlier library versions and backups then see too. */
     synchronized void storeCorrectedState(Lease lease) {
-        if (checked
-                && seen.map(this::withEffectiveSpec)
-                        .filter(object -> !copies().correct(object).equals(object))
-                        .isPresent()) {
+        if (isStoredStateOutdated()) {
             LOG.warn("the stored state of tenant {} was outdated, and is corrected from its data record", tenant);
             write(UnaryOperator.identity(), changed -> cluster.objects().replace(lease, changed), true);
         }
+    }
+
+    private boolean isStoredStateOutdated() {
+        return checked
+                && seen.map(this::withEffectiveSpec)
+                        .filter(object -> !copies().correct(object).equals(object))
+                        .isPresent();
     }
 
     /**
@@ -336,9 +340,15 @@ public final class TenantResourceClient {
         write(change, changed -> cluster.objects().replace(lease, changed), false);
     }
 
-    /** Changes the tenant's spec, and the annotation that stores the tenant's state. */
-    public void editRecord(Lease lease, UnaryOperator<TenantRecord> change) {
-        edit(lease, object -> TenantResource.with(object, change.apply(new TenantResource(object).record())));
+    /**
+     * Changes the tenant's spec, and the annotation that stores the tenant's state. Also stores a change that reads
+     * already show, because the data record had it first.
+     */
+    public synchronized void editRecord(Lease lease, UnaryOperator<TenantRecord> change) {
+        write(
+                object -> TenantResource.with(object, change.apply(new TenantResource(object).record())),
+                changed -> cluster.objects().replace(lease, changed),
+                isStoredStateOutdated());
     }
 
     /** Changes the status. Sends no update if the change has no effect. Only {@code StatusWriter} calls this. */
