@@ -99,7 +99,15 @@ public record ControlPlaneSteps(
     }
 
     public ClusterStep start() {
-        return ClusterStep.of(StepIds.START_CONTROL_PLANE, Duration.ofMillis(300), this::apply)
+        return ClusterStep.of(StepIds.START_CONTROL_PLANE, Duration.ofMillis(300), context -> {
+                    // If the Secrets were deleted with the Deployment, the plan cannot tell that a key is still new.
+                    if (context.record().bootstrapped()
+                            && context.spec().kubernetes().encryptionAtRest().isPresent()) {
+                        rollout.oldReplicas()
+                                .awaitUnknownReaders(rollout.cache().secrets());
+                    }
+                    return apply(context);
+                })
                 .with(Downtime.UNTIL_ROLLOUT);
     }
 

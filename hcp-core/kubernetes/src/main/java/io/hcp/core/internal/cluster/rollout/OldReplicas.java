@@ -1,5 +1,6 @@
 package io.hcp.core.internal.cluster.rollout;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.EncryptionAtRest;
@@ -12,6 +13,7 @@ import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.progress.StepActivity;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.stream.Stream;
 
 /**
  * Waits for the replicas that are terminating. A Deployment's status ignores them, but they still serve open
@@ -21,6 +23,7 @@ public record OldReplicas(TenantWorkloads workloads) {
     /** Longer than a normal shutdown takes. */
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
+    /** The order of the waits must not depend on the random names of pods, or a seeded simulation would not repeat. */
     private static final Comparator<ClusterObject> FIRST_DELETED = Comparator.comparing(
             pod -> pod.instant("metadata", "deletionTimestamp").orElseThrow());
 
@@ -30,23 +33,35 @@ public record OldReplicas(TenantWorkloads workloads) {
     }
 
     /**
+     * Waits for the terminating replicas that have no encryption config, or whose config is deleted. They may lack the
+     * key that new replicas encrypt with. One on a lost node only delays the caller, because the tenant has no other
+     * replicas meanwhile.
+     */
+    public void awaitUnknownReaders(TenantSecrets secrets) {
+        terminating().filter(pod -> secrets.encryptionConfig(pod).isEmpty()).forEach(pod -> awaitEnd(pod.object()));
+    }
+
+    /**
      * Waits for the terminating replicas that do not write with the desired encryption settings. The others are
      * ignored, so that a replica on a lost node does not fail an unrelated change. Must run before the startup files of
      * the old replicas are deleted.
      */
     void awaitOtherWriters(EncryptionAtRest desired, TenantSecrets secrets) {
-        workloads.replicas().stream()
+        terminating().forEach(pod -> {
+            if (KeyRollout.writesDifferently(pod, desired, secrets)) {
+                requireEnd(pod.object());
+            } else if (StartupFiles.mountedBy(pod).isEmpty()) {
+                // Earlier render revisions overwrite the config, so this replica's settings are unknown.
+                // Wait for a normal shutdown, but do not fail what may be an unrelated change.
+                awaitEnd(pod.object());
+            }
+        });
+    }
+
+    private Stream<PodView> terminating() {
+        return workloads.replicas().stream()
                 .filter(PodView::isDeleting)
-                .sorted(Comparator.comparing(PodView::object, FIRST_DELETED))
-                .forEach(pod -> {
-                    if (KeyRollout.writesDifferently(pod, desired, secrets)) {
-                        requireEnd(pod.object());
-                    } else if (StartupFiles.mountedBy(pod).isEmpty()) {
-                        // Earlier render revisions overwrite the config, so this replica's settings are unknown.
-                        // Wait for a normal shutdown, but do not fail what may be an unrelated change.
-                        boolean unused = awaitEnd(pod.object());
-                    }
-                });
+                .sorted(Comparator.comparing(PodView::object, FIRST_DELETED));
     }
 
     private void requireEnd(ClusterObject pod) {
@@ -58,6 +73,7 @@ public record OldReplicas(TenantWorkloads workloads) {
         }
     }
 
+    @CanIgnoreReturnValue
     private boolean awaitEnd(ClusterObject pod) {
         StepActivity.show("waiting for pod " + pod.name() + " to terminate");
         return workloads.objects().awaitEnd(pod, LIMIT);

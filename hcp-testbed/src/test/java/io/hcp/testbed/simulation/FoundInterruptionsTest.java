@@ -1,0 +1,51 @@
+package io.hcp.testbed.simulation;
+
+import static io.hcp.testbed.simulation.FoundDefectsTest.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Regression tests: histories in which a tenant was deleted, replaced or damaged before an operation had ended. */
+@Tag("data-safety")
+class FoundInterruptionsTest {
+    @Test
+    void encryption_tenantRecreatedWhileReplicasWithoutTheKeyTerminate_waitsForThem() {
+        assertThat(run("1,SHARED,RETAIN,ENCRYPT:4:20000,ENCRYPT:0:12000,TENANT_FROM_BACKUP:7683:0,ROTATE:5944:60000"))
+                .contains("TENANT_FROM_BACKUP with status")
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    @Tag("remedy")
+    void restore_ofARecreatedTenantWithVolumesButNoAddress_completes() {
+        assertThat(
+                        run(
+                                "622515405,THREE_MEMBERS,RETAIN,KUBECTL_SNAPSHOT:0:8000,ROTATE:6939:180000,FAULT:2315:0,CHANGE_FEATURE:1976:0,RESTORE:6060:8000,CHANGE_FEATURE:3468:1000,UPGRADE:5029:1000,OLDER_COPY:9255:20000,CHANGE_DATA_STORE:6035:20000,UPGRADE:5623:60000,KUBECTL_DELETE_TENANT:5171:3000,CHANGE_DATA_STORE:9117:20000,OLDER_OBJECT:6296:0,ROTATE:5175:180000,OLDER_OBJECT:5183:20000,KUBECTL_EDIT_OBJECT:3833:3000,NODE_FAULT:9571:3000,FAULT:6654:60000,NODE_FAULT:7098:3000,KUBECTL_COPY_NEIGHBOUR:9005:300,NODE_FAULT:9241:8000,FAULT:6245:8000,KUBECTL_FLEET:6969:0,RESTORE:1840:0,KUBECTL_FLEET:6320:0,OLDER_COPY:5554:0"))
+                .contains("remedy: restore a snapshot");
+    }
+
+    @Test
+    @Tag("remedy")
+    void finalSnapshot_statusIsOlderThanTheClaims_asksToRegisterThem() {
+        assertThat(
+                        run(
+                                "622516646,ONE_MEMBER,SNAPSHOT,ENCRYPT:4:20000,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,ROTATE:6929:180000,KUBECTL_RESTORE:8847:60000,OLDER_COPY:7985:0,SUSPEND:5824:1000,FAULT:1167:20000,KUBECTL_RESTORE:8560:0,SET_CLOCK:8603:20000,OLDER_COPY:3972:0,ADOPTION:2759:20000,HIBERNATE:9218:8000,REQUESTS_FROM_BACKUP:1948:300,ROTATE:4935:20000,HIBERNATE:5352:3000,DELETE:1936:60000,REQUESTS_FROM_BACKUP:5919:20000,HIBERNATE:6235:0,SUSPEND:6691:8000"))
+                .contains("remedy: register the claims");
+    }
+
+    @Test
+    void move_beforeAnyClientHasWritten_completes() {
+        assertThat(
+                        run(
+                                "622516567,ONE_MEMBER,DELETE,FAULT:2593:1000,KUBECTL_INVALID_EDIT:8287:20000,APPLY:7523:0,SET_CLOCK:4608:3000,RECONCILE:6048:0,KUBECTL_SCHEDULE:1966:0,SET_CLOCK:8140:0,KUBECTL_APPLY:3961:60000,DELETE_BY_PLAN:8870:0,KUBECTL_SCHEDULE:8537:20000,KUBECTL_INVALID_EDIT:3183:0,SET_CLOCK:1640:60000,OLDER_OBJECT:6683:3000,INSPECT:4752:20000,OLDER_OBJECT:3659:0,APPLY:3679:0,UPDATE:353:0,FAULT:1931:20000,UPDATE:3051:3000,UPDATE:4990:8000,FAULT:4627:60000,UPDATE:248:0,KUBECTL_FLEET:3564:3000,RECONCILE:642:20000,KUBECTL_FLEET:6165:8000,FAULT:9570:0,DELETE:3477:3000,MOVE:4643:3000,ADOPTION:3946:300,SET_CLOCK:2565:3000,MOVE:3687:8000,DELETE_BY_PLAN:9027:20000,CHANGE_FEATURE:7441:20000,MOVE:9526:300,RECONCILE:2308:20000,INSPECT:9134:0"))
+                .contains("MOVE DedicatedEtcd to other")
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void volume_lostBeforeAnOlderCopyIsCorrected_isReportedAsBeyondRepair() {
+        assertThat(run("622515724,ONE_MEMBER,DELETE,ROTATE:3527:180000,OLDER_COPY:2703:3000,LOSE_VOLUME:3184:300"))
+                .contains("no remedy: all volumes lost without a snapshot");
+    }
+}
