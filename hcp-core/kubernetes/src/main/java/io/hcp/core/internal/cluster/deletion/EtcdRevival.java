@@ -9,6 +9,7 @@ import io.hcp.core.internal.cluster.etcd.EtcdStart;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
+import io.hcp.core.internal.cluster.render.ClientEndpoint;
 import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.render.TenantObjects;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
@@ -55,7 +56,7 @@ public record EtcdRevival(
         if (running.isEmpty()) {
             present.filter(set -> !set.isDeleting()).ifPresent(scaledDown -> cache.delete(context.lease(), scaledDown));
             present.ifPresent(set -> workloads.objects().awaitEnd(set, WorkloadWatch.LIMIT));
-            awaitQuorum(start(context, tenant), tenant);
+            awaitQuorum(start(context, withAnyAddress(tenant)), tenant);
         } else if (!running.get().hasOwner()) {
             // An earlier attempt created this StatefulSet, which is why it has no owner.
             awaitQuorum(running.get(), tenant);
@@ -74,6 +75,16 @@ public record EtcdRevival(
                         > formerMembers(tenant, resource.require().volumes())
                 && workloads.claims().stream()
                         .anyMatch(claim -> claim.isDeleting() && orphanClaims.contains(claim.name()));
+    }
+
+    /**
+     * Rendering needs the address of the API servers, which the spec may have lost. No object of etcd contains it, so
+     * any address will do.
+     */
+    private static TenantRecord withAnyAddress(TenantRecord tenant) {
+        return new ClientEndpoint(tenant.spec()).isKnown()
+                ? tenant
+                : tenant.withSpec(tenant.spec().withNetworkProfile(network -> network.address("192.0.2.1")));
     }
 
     /** The tenant may have had fewer members than its spec says, because a scale-up may not have finished. */

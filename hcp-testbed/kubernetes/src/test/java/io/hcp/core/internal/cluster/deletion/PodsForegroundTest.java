@@ -3,12 +3,15 @@ package io.hcp.core.internal.cluster.deletion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.hcp.api.model.DeletionPolicy;
+import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.cluster.RequestedPods;
 import io.hcp.testbed.cluster.SharingWorld;
+import io.hcp.testbed.fake.FakeUnderCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -73,6 +76,32 @@ class PodsForegroundTest extends RequestedPods {
         pass(Duration.ofMinutes(1));
         assertThat(phase("acme")).isEqualTo("Ready");
         assertThat(stored()).containsExactly("one");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void delete_addressWasRemovedFromTheSpec_leavesTheSnapshot(boolean konnectivity) {
+        HostedControlPlanes hcp = new Instance().hcp;
+        hcp.apply(ACME.withAddons(a -> a.konnectivity(konnectivity))
+                        .withLifecycle(
+                                l -> l.deletionPolicy(DeletionPolicy.SNAPSHOT).snapshotRecipient(KEY.recipient())))
+                .awaitReady(LIMIT);
+        put("one");
+        ClusterObject edited = object(OWN).orElseThrow().with(null, "spec", "networkProfile", "address");
+        try (FakeUnderCluster user = world.open();
+                Lease lease = user.acquire("kubectl")) {
+            ClusterObject unused = user.objects()
+                    .replace(
+                            lease,
+                            konnectivity ? edited.with(null, "spec", "addons", "konnectivity", "address") : edited);
+        }
+
+        world.destroy(OWN, DeletionPropagation.FOREGROUND);
+        answering();
+        awaitDeletion();
+
+        assertThat(object(OWN)).isEmpty();
+        assertThat(status(snapshots().get(0).id(), "phase")).isEqualTo("Done");
     }
 
     @Test
