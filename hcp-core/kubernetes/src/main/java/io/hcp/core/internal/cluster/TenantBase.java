@@ -78,7 +78,7 @@ final class TenantBase {
         apiServers = new ApiServers(cluster, time, resource, cache, workloads, certificates);
         diagnostics = new PodDiagnostics(workloads, objects);
         watch = new WorkloadWatch(cluster, time, cache, journal::waitingFor, diagnostics);
-        rollout = new Rollout(names, time, cache, journal, watch, apiServers);
+        rollout = new Rollout(names, clock, cache, journal, watch, apiServers);
         images = new ImageTrial(
                 workloads,
                 cache,

@@ -8,24 +8,30 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.pki.KeyRollout;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.core.internal.cluster.render.StartupFiles;
+import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.progress.StepActivity;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * Waits for the replicas that are terminating. A Deployment's status ignores them, but they still serve open
  * connections, with the keys that they read at their start.
  */
-public record OldReplicas(TenantWorkloads workloads) {
+public record OldReplicas(TenantWorkloads workloads, IssuingClock clock) {
     /** Longer than a normal shutdown takes. */
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
+    /** How long after the end of its grace period a pod may still exist on a healthy node. */
+    private static final Duration CLEANUP = Duration.ofSeconds(30);
+
     /** The order of the waits must not depend on the random names of pods, or a seeded simulation would not repeat. */
-    private static final Comparator<ClusterObject> FIRST_DELETED = Comparator.comparing(
-            pod -> pod.instant("metadata", "deletionTimestamp").orElseThrow());
+    private static final Comparator<ClusterObject> FIRST_DELETED = Comparator.comparing(OldReplicas::endOfGracePeriod);
 
     /** Waits until all terminating replicas are gone. */
     public void awaitAll() {
@@ -34,11 +40,11 @@ public record OldReplicas(TenantWorkloads workloads) {
 
     /**
      * Waits for the terminating replicas that have no encryption config, or whose config is deleted. They may lack the
-     * key that new replicas encrypt with. One on a lost node only delays the caller, because the tenant has no other
-     * replicas meanwhile.
+     * key that new replicas encrypt with. Does not wait for longer than a normal shutdown, because the tenant has no
+     * other replicas meanwhile.
      */
     public void awaitUnknownReaders(TenantSecrets secrets) {
-        terminating().filter(pod -> secrets.encryptionConfig(pod).isEmpty()).forEach(pod -> awaitEnd(pod.object()));
+        terminating().filter(pod -> secrets.encryptionConfig(pod).isEmpty()).forEach(this::awaitShutdown);
     }
 
     /**
@@ -53,7 +59,7 @@ public record OldReplicas(TenantWorkloads workloads) {
             } else if (StartupFiles.mountedBy(pod).isEmpty()) {
                 // Earlier render revisions overwrite the config, so this replica's settings are unknown.
                 // Wait for a normal shutdown, but do not fail what may be an unrelated change.
-                awaitEnd(pod.object());
+                awaitShutdown(pod);
             }
         });
     }
@@ -65,7 +71,7 @@ public record OldReplicas(TenantWorkloads workloads) {
     }
 
     private void requireEnd(ClusterObject pod) {
-        if (!awaitEnd(pod)) {
+        if (!awaitEnd(pod, LIMIT)) {
             throw new HcpException(
                     ErrorKind.TIMEOUT,
                     "old replica " + pod.name() + " did not terminate within " + LIMIT,
@@ -73,9 +79,22 @@ public record OldReplicas(TenantWorkloads workloads) {
         }
     }
 
+    /** Gives up on a pod that has outlived its grace period, as on a lost node. */
+    private void awaitShutdown(PodView pod) {
+        Duration left = Duration.between(clock.serverTime(), endOfGracePeriod(pod.object()))
+                .plus(CLEANUP);
+        if (left.compareTo(Duration.ZERO) > 0) {
+            awaitEnd(pod.object(), Collections.min(List.of(left, LIMIT)));
+        }
+    }
+
+    private static Instant endOfGracePeriod(ClusterObject pod) {
+        return pod.instant("metadata", "deletionTimestamp").orElseThrow();
+    }
+
     @CanIgnoreReturnValue
-    private boolean awaitEnd(ClusterObject pod) {
+    private boolean awaitEnd(ClusterObject pod, Duration limit) {
         StepActivity.show("waiting for pod " + pod.name() + " to terminate");
-        return workloads.objects().awaitEnd(pod, LIMIT);
+        return workloads.objects().awaitEnd(pod, limit);
     }
 }

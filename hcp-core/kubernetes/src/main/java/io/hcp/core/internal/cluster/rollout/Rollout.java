@@ -8,6 +8,7 @@ import io.hcp.core.internal.cluster.gateway.Pods.Answer;
 import io.hcp.core.internal.cluster.render.DesiredObjects;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.state.IssuingClock;
 import io.hcp.core.internal.cluster.state.ObjectCache;
 import io.hcp.core.internal.cluster.state.OutageTolerance;
 import io.hcp.core.internal.cluster.status.ClusterJournal;
@@ -19,7 +20,6 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.progress.StepActivity;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.time.Poller;
-import io.hcp.core.internal.time.Time;
 import io.hcp.pki.TenantPki;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ import java.util.stream.Collectors;
 /** Waits for a rollout: first for the workloads, then until each replica serves the right version and certificate. */
 public record Rollout(
         TenantNames names,
-        Time time,
+        IssuingClock clock,
         ObjectCache cache,
         ClusterJournal journal,
         WorkloadWatch watch,
@@ -76,7 +76,7 @@ public record Rollout(
     }
 
     public OldReplicas oldReplicas() {
-        return new OldReplicas(apiServers.workloads());
+        return new OldReplicas(apiServers.workloads(), clock);
     }
 
     /** Pods that are still terminating keep the files that they have mounted. */
@@ -98,8 +98,8 @@ public record Rollout(
         TenantPki authorities = apiServers.authorities();
         String serial = apiServers.certificates().files(spec).serials().getOrDefault("apiserver", "");
         Supplier<List<PodView>> pods = apiServers.refreshing(
-                OutageTolerance.await(time, deadline, apiServers::list), apiServers::list, deadline);
-        Answers answers = Poller.every(time, ApiServers.POLL)
+                OutageTolerance.await(clock.time(), deadline, apiServers::list), apiServers::list, deadline);
+        Answers answers = Poller.every(clock.time(), ApiServers.POLL)
                 .before(deadline)
                 .until(
                         () -> ask(pods.get(), pod -> problem(apiServers.ask(pod, authorities), spec, serial)),
@@ -130,7 +130,7 @@ public record Rollout(
             StepActivity.show(String.join(", ", problems));
         }
         if (awaitsCertificate) {
-            time.pause(CERTIFICATE_PAUSE.minus(ApiServers.POLL));
+            clock.time().pause(CERTIFICATE_PAUSE.minus(ApiServers.POLL));
         }
         return answers;
     }

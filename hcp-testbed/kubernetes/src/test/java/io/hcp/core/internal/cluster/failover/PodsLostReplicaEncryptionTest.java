@@ -7,6 +7,7 @@ import io.hcp.api.model.EncryptionProvider;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.view.PodView;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,23 @@ class PodsLostReplicaEncryptionTest extends NodeLossFixture {
         operator.hcp.apply(ENCRYPTED).awaitReady(LIMIT);
 
         assertThat(operator.hcp.plan("acme").steps()).isEmpty();
+        assertThat(replicas()).anyMatch(PodView::isDeleting);
+    }
+
+    @Test
+    void apply_deploymentDeletedAfterAnotherChange_doesNotWaitForTheLostReplica() {
+        run(ENCRYPTED);
+        loseNode();
+        // This rollout deletes the startup files of the lost replica.
+        TenantControlPlane changed = ENCRYPTED.withAddons(a -> a.konnectivity(true));
+        operator.hcp.apply(changed).awaitReady(LIMIT);
+        pass(Duration.ofMinutes(1)); // The old replicas on the other nodes end.
+        world.destroy("Deployment acme");
+        Instant deleted = world.time().instant();
+
+        operator.hcp.apply(changed).awaitReady(LIMIT);
+
+        assertThat(Duration.between(deleted, world.time().instant())).isLessThan(Duration.ofSeconds(20));
         assertThat(replicas()).anyMatch(PodView::isDeleting);
     }
 
