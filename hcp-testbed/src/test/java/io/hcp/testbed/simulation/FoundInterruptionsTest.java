@@ -48,4 +48,13 @@ class FoundInterruptionsTest {
         assertThat(run("622515724,ONE_MEMBER,DELETE,ROTATE:3527:180000,OLDER_COPY:2703:3000,LOSE_VOLUME:3184:300"))
                 .contains("no remedy: all volumes lost without a snapshot");
     }
+
+    @Test
+    @Tag("remedy")
+    void recordSecret_createdByASuspendedProcessAfterTheDeletion_isNamedInTheRemedy() {
+        assertThat(
+                        run(
+                                "-522878814,SHARED,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,ROTATE:9694:0,RECONCILE:6337:8000,SUSPEND:4538:3000,RECONCILE:2247:60000,KUBECTL_DELETE_TENANT:4558:3000,RECONCILE:8272:0,APPLY:2963:3000,RECONCILE:1761:3000,ROTATE:8921:180000"))
+                .contains("remedy: delete the record of the deleted tenant");
+    }
 }

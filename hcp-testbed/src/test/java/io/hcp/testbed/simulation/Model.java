@@ -170,6 +170,11 @@ final class Model {
         return hadOlderCopy;
     }
 
+    /** Whether a process may have sent a request after its Lease had expired. */
+    boolean hadSuspension() {
+        return trace.count(SimulatedProcess.SUSPENDED) > 0;
+    }
+
     void olderCopyRestored() {
         hadOlderCopy = true;
         keys.olderCopyRestored();

@@ -23,6 +23,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             Pattern.compile("(TenantSnapshot [-a-z0-9]+), the tenant's final snapshot.* delete the TenantSnapshot");
     private static final Pattern FAILED_OPERATION =
             Pattern.compile("((?:TenantOperation|TenantSnapshot) [-a-z0-9]+)(?:, which has failed| is not done)");
+    private static final Pattern RECORD_SECRET = Pattern.compile("kubectl delete secret (acme\\.record-\\d+)");
     private static final Pattern SURVIVOR = Pattern.compile("hcp.io/recover-from(?:=|: )(data-[-a-z0-9]+)?");
 
     /** The messages of the conditions that are false. */
@@ -44,6 +45,12 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
         if (problem.matches("(?s).*Secret.*from a (later )?backup.*")
                 && actions.commands().backups().restoreLatest(problem)) {
             return Optional.of("restore Secrets");
+        }
+        // A creation has no precondition, so a suspended process can create this Secret after the tenant's deletion.
+        Matcher leftover = RECORD_SECRET.matcher(problem);
+        if (leftover.find() && !model.hasAuthorities() && model.hadSuspension()) {
+            world.destroy(Kind.SECRET + " " + leftover.group(1));
+            return Optional.of("delete the record of the deleted tenant");
         }
         if (problem.contains("restore the annotation from a backup")) {
             return actions.commands().backups().lastRecord().map(record -> {

@@ -48,6 +48,8 @@ import org.jspecify.annotations.Nullable;
  * fault.
  */
 final class SimulatedProcess {
+    static final String SUSPENDED = "SUSPEND hit a request";
+
     private static final Set<Class<?>> REMOTE = Set.of(
             ClusterObjects.class,
             Pods.class,
@@ -144,7 +146,7 @@ final class SimulatedProcess {
 
     /** The simulated cluster gives a process no second Lease, so it ends after some time without one. */
     private void suspend() {
-        trace.occurred("SUSPEND hit a request");
+        trace.occurred(SUSPENDED);
         cluster.stopRenewing();
         suspended = true;
         time.suspend(SUSPENSION);
