@@ -57,4 +57,12 @@ class FoundInterruptionsTest {
                                 "-522878814,SHARED,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,ROTATE:9694:0,RECONCILE:6337:8000,SUSPEND:4538:3000,RECONCILE:2247:60000,KUBECTL_DELETE_TENANT:4558:3000,RECONCILE:8272:0,APPLY:2963:3000,RECONCILE:1761:3000,ROTATE:8921:180000"))
                 .contains("remedy: delete the record of the deleted tenant");
     }
+
+    @Test
+    void firstMember_replacementIsCancelledBeforeItsPromotion_votesWhenAnotherNodeIsLost() {
+        assertThat(
+                        run(
+                                "-522876955,THREE_MEMBERS,RETAIN,FAULT:4465:20000,FAULT:8811:8000,CHANGE_FEATURE:8051:3000,CREATE:4221:0,APPLY:7565:8000,FAULT:3296:3000,LOSE_VOLUME:4697:1000,CHANGE_FEATURE:4891:300,UPGRADE:4102:0,UPGRADE:9145:3000,BUCKET:3914:1000,CREATE:6384:20000,NODE_FAULT:769:60000,KUBECTL_FOREIGN_SECRET:454:8000,NODE_FAULT:5932:0"))
+                .contains("LOSE_VOLUME data-acme-etcd-0", "node-2 is lost and deleted");
+    }
 }

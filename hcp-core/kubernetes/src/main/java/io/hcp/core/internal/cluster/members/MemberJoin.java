@@ -75,8 +75,10 @@ public record MemberJoin(
         List<String> added = new ArrayList<>();
         for (int ordinal = 0; ordinal < desired; ordinal++) {
             String member = names.member(ordinal);
+            // The first member has founded the cluster. It can be a learner only while two others replace it.
+            boolean mayBeLearner = ordinal > 0 || withData.size() > 2;
             if (withData.contains(names.claim(member))
-                    ? ordinal > 0 && !isVoting(context, member)
+                    ? mayBeLearner && !isVoting(context, member)
                     : !wasAdded(context, member)) {
                 join(context, member, context.etcd(Math.max(ordinal + 1, members())));
                 added.add(member);
