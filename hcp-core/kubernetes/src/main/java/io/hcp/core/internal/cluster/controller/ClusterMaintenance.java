@@ -300,6 +300,11 @@ public final class ClusterMaintenance implements MaintainedBackend {
             if (fresh.deleting() && (before == null || !before.deleting())) {
                 cluster.later(Duration.ZERO, () -> listener.deleting(object.name()));
             }
+            // A call may have planned the spec first, and only a failed reconcile of the maintainer is retried.
+            boolean isRefused = before != null && fresh.isNewlyRefused(before);
+            if (isRefused) {
+                unsettled.add(object.name());
+            }
             if (before == null) {
                 mine.put(object.name(), isMine(object.name()));
                 // The status reports an unready etcd member. Force a reconcile, because the watch may already have
@@ -318,7 +323,7 @@ public final class ClusterMaintenance implements MaintainedBackend {
             } else if (fresh.hasNewRequest(before)) {
                 // The reconcile is urgent, because a user is waiting.
                 listener.seen(object.name(), true);
-            } else if (fresh.urgent()) {
+            } else if (fresh.urgent() || isRefused) {
                 listener.changed(object.name());
             }
         }

@@ -17,6 +17,7 @@ import java.util.Optional;
 record ObjectState(
         long generation,
         boolean urgent,
+        boolean refused,
         boolean deleting,
         boolean memberUnready,
         Optional<Long> readyReplicas,
@@ -52,6 +53,7 @@ record ObjectState(
         return new ObjectState(
                 generation,
                 !observed || !calm || object.isDeleting() || upgrading.orElse(false),
+                observed && calm && status.isFalse(Condition.RECONCILED),
                 object.isDeleting(),
                 status.isFalse(Condition.DATASTORE_MEMBERS_READY),
                 status.readyReplicas(),
@@ -70,6 +72,11 @@ record ObjectState(
                 || !before.paused.equals(paused)
                 || (before.moveFailed && !moveFailed)
                 || (!before.upgrading.equals(upgrading) && upgrading.orElse(true));
+    }
+
+    /** Whether the status has begun to report that this generation of the spec cannot be applied. */
+    boolean isNewlyRefused(ObjectState before) {
+        return refused && (!before.refused || before.generation != generation);
     }
 
     boolean requestsRecovery(ObjectState before) {
