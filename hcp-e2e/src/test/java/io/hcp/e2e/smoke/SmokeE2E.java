@@ -80,6 +80,8 @@ class SmokeE2E {
                         .strip())
                 .orThrow();
         worker.shut(); // from now on exec works only through Konnectivity
+        // kubeadm may return before the kubelet has registered its Node.
+        operator.run(IN_TENANT + "wait node/" + worker.name() + " --for=create --timeout=5m");
         operator.run(IN_TENANT + "wait nodes --all --for=condition=Ready --timeout=5m");
         operator.run(IN_TENANT + "run shell --image=busybox:1 -- sleep 86400");
         operator.run(IN_TENANT + "wait pods --all --all-namespaces --for=condition=Ready --timeout=5m");
