@@ -1,6 +1,7 @@
 package io.hcp.testbed.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdClient;
@@ -113,6 +114,7 @@ public abstract class EtcdStartContract {
                     etcd.cluster().addLearner(Set.of(hosts.peerUrl(joining))).id();
             start(flags, joining);
             assertServe(joining);
+            assertThatThrownBy(() -> members(joining)).hasMessageContaining("rpc not supported for learner");
             assertSoon(() -> {
                 etcd.cluster().promote(learner);
                 return true;

@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** With authentication by certificate, only the leader of a real etcd accepts the promotion of a learner. */
+/**
+ * A learner of a real etcd is not ready. With authentication by certificate, only the leader accepts its promotion.
+ */
 class PromotionIT {
     private final CertificateAuthority authority = ContractEtcd.newAuthority();
     private final List<EtcdProcess> all = EtcdProcess.prepare(3, "127.0.0.1", authority);
@@ -29,7 +31,7 @@ class PromotionIT {
     }
 
     @Test
-    void promote_withAuthentication_succeedsOnlyOnTheLeader() {
+    void promote_withAuthentication_succeedsOnlyOnTheLeader() throws Exception {
         List<EtcdProcess> founders = all.subList(0, 2);
         EtcdProcess.startAll(founders);
         founders.get(0).subject().enableAuth();
@@ -52,7 +54,9 @@ class PromotionIT {
                     .start(
                             all.stream().map(EtcdProcess::asMember).collect(Collectors.joining(",")),
                             "--initial-cluster-state=existing");
+            assertThat(all.get(2).awaitLeader()).isTrue();
 
+            assertThat(all.get(2).readiness()).contains("[-]non_learner failed");
             assertThatThrownBy(() -> follower.cluster().promote(learner)).hasMessageContaining("request timed out");
             await().atMost(Duration.ofMinutes(1))
                     .ignoreException(HcpException.class)

@@ -30,7 +30,7 @@ public final class FakeEtcdHosts implements EtcdHosts {
 
     @Override
     public boolean serves(int host) {
-        return volumes.serves(host(host));
+        return volumes.knowsLeader(host(host));
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.naming.InvalidNameException;
@@ -52,17 +53,28 @@ final class EtcdAccess {
     <T> T call(String name, CallInterceptor.FailureKind sort, Supplier<T> body) {
         return connector.pass(name, sort, () -> {
             synchronized (etcd) {
-                URI endpoint = address.endpoints().stream()
-                        .filter(etcd.members()::isRunning)
-                        .findFirst()
-                        .orElseThrow(() -> unreachable(address.endpoints().get(0)));
+                URI endpoint = chosenEndpoint();
                 requireAccepted(endpoint);
+                if (!etcd.members().isVoting(endpoint)) {
+                    throw failure(ErrorKind.IO, endpoint, "rpc not supported for learner", "use a voting member");
+                }
                 if (!etcd.members().hasLeader()) {
                     throw failure(ErrorKind.IO, endpoint, "no leader", "start a majority of the etcd members");
                 }
                 return body.get();
             }
         });
+    }
+
+    /** The real client tries the next endpoint if a member is down or is a learner. */
+    private URI chosenEndpoint() {
+        List<URI> running =
+                address.endpoints().stream().filter(etcd.members()::isRunning).toList();
+        return running.stream()
+                .filter(etcd.members()::isVoting)
+                .findFirst()
+                .or(() -> running.stream().findFirst())
+                .orElseThrow(() -> unreachable(address.endpoints().get(0)));
     }
 
     /** Runs an etcd request that the member at {@code endpoint} can answer without a quorum. */
@@ -92,10 +104,7 @@ final class EtcdAccess {
 
     /** A follower passes a promotion on to the leader without the user of the client certificate. */
     void requireLeaderIfAuthenticated() {
-        URI endpoint = address.endpoints().stream()
-                .filter(etcd.members()::isRunning)
-                .findFirst()
-                .orElseThrow();
+        URI endpoint = chosenEndpoint();
         if (etcd.rights().isEnabled()
                 && !etcd.members().status(endpoint, etcd.settled()).isLeader()) {
             throw failure(ErrorKind.IO, endpoint, "the leader has refused the promotion", "send it to the leader");

@@ -157,6 +157,13 @@ final class EtcdMembers {
         return at(endpoint).filter(State::runs).isPresent();
     }
 
+    /** Returns whether a voting member runs at the endpoint. A learner rejects most requests, and is never ready. */
+    boolean isVoting(URI endpoint) {
+        return at(endpoint)
+                .filter(state -> state.runs() && !state.member().learner())
+                .isPresent();
+    }
+
     boolean hasLeader() {
         return leader != 0;
     }

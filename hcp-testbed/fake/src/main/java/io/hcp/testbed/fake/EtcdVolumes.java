@@ -151,9 +151,16 @@ final class EtcdVolumes {
     }
 
     /** Returns whether the etcd member with this host name is running and its cluster has a leader. */
-    boolean serves(String host) {
+    boolean knowsLeader(String host) {
         return at(host).filter(etcd ->
                         etcd.members().isRunning(client(host)) && etcd.members().hasLeader())
+                .isPresent();
+    }
+
+    /** Returns whether the member passes {@code /readyz}: it runs, votes and knows a leader. */
+    boolean serves(String host) {
+        return at(host).filter(etcd ->
+                        etcd.members().isVoting(client(host)) && etcd.members().hasLeader())
                 .isPresent();
     }
 

@@ -205,14 +205,13 @@ final class OwnEtcds {
     }
 
     /**
-     * Returns whether the etcd member in a pod is running and its cluster has a leader. Always true for a pod that does
-     * not run etcd.
+     * Returns whether the etcd member in a pod is ready. Always true for a pod that does not run etcd.
      */
     boolean serves(String service, ClusterObject pod) {
         return volumes.serves(host(service, pod.name())) || !isMember(pod);
     }
 
-    /** Returns whether a member behind this Service is running and its cluster has a leader. */
+    /** Returns whether a member behind this Service is ready. */
     boolean serves(String service) {
         return pods.keySet().stream().anyMatch(host -> service(host).equals(service) && volumes.serves(host));
     }
