@@ -78,8 +78,8 @@ public record EtcdRevival(
     }
 
     /**
-     * Rendering needs the address of the API servers, which the spec may have lost. No object of etcd contains it, so
-     * any address will do.
+     * Rendering needs the address of the API servers, which the spec may have lost. The objects of etcd only take
+     * the family of their wildcard address from it, and etcd listens on both families with either wildcard.
      */
     private static TenantRecord withAnyAddress(TenantRecord tenant) {
         return new ClientEndpoint(tenant.spec()).isKnown()
@@ -123,13 +123,10 @@ public record EtcdRevival(
                 .endSpec()
                 .build());
     }
-    /**
-     * Waits until one etcd member is ready, which implies that etcd has a quorum. Counting ready pods would not work,
-     * because one of the pods may be a learner.
-     */
+
     private void awaitQuorum(ClusterObject set, TenantRecord tenant) {
         try {
-            watch.awaitEtcd(set, found -> found.isObserved() && found.readyReplicas() > 0, watch.deadline());
+            watch.awaitEtcd(set, StatefulSetView::hasReadyMember, watch.deadline());
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.COMPONENT_FAILED || PodTopology.members(tenant.spec()) == 1) {
                 throw e;

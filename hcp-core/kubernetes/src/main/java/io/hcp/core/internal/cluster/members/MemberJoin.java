@@ -113,10 +113,7 @@ public record MemberJoin(
             waits.requireSurvivor(member);
         }
     }
-    /**
-     * Whether etcd lists the member as voting. A member that an earlier attempt added may be ready and still be a
-     * learner.
-     */
+    /** Whether etcd lists the member as voting. A member that an earlier attempt added may still be a learner. */
     private boolean isVoting(MemberContext context, String member) {
         return call(
                 context,

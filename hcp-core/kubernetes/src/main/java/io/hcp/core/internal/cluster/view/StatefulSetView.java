@@ -19,6 +19,14 @@ public record StatefulSetView(@Override ClusterObject object) implements Workloa
         return isObserved() && readyReplicas() > replicas() / 2;
     }
 
+    /**
+     * Whether a member is ready, which implies that etcd has a quorum. Unlike {@link #hasQuorum}, this also holds while
+     * the other pods are learners or have not joined.
+     */
+    public boolean hasReadyMember() {
+        return isObserved() && readyReplicas() > 0;
+    }
+
     public boolean lacksPods() {
         return isObserved() && currentPods() < replicas();
     }

@@ -87,7 +87,7 @@ record StoreEtcdSteps(
         roll.watch()
                 .awaitEtcd(
                         context.statefulSet(),
-                        StatefulSetView::hasQuorum,
+                        StatefulSetView::hasReadyMember,
                         roll.watch().deadline());
         return "started etcd; " + add();
     }
