@@ -187,7 +187,7 @@ final class TenantFeatures implements ManagedTenant {
                 encryption,
                 new EndpointPlanner(endpoint),
                 certificates,
-                new DataStoreSteps(b.stores, b.workloads),
+                new DataStoreSteps(b.stores, b.rollout.oldReplicas()),
                 new EtcdPlanner(etcd, space),
                 new ControlPlaneSteps(b.images, certificates, b.rollout, b.apiServers),
                 new ReadinessSteps(b.rollout, b.apiServers, etcd.starter(), served, members, exposure, kms, spread),

@@ -1,15 +1,13 @@
 package io.hcp.core.internal.cluster.datastore;
 
-import io.hcp.core.internal.cluster.state.TenantWorkloads;
+import io.hcp.core.internal.cluster.rollout.OldReplicas;
 import io.hcp.core.internal.cluster.step.ClusterStep;
 import io.hcp.core.internal.plan.StepTitles;
 import io.hcp.core.internal.sharing.StorePart;
 import java.time.Duration;
 
 /** The steps that give a tenant access to a shared datastore. */
-public record DataStoreSteps(ClusterDataStores stores, TenantWorkloads workloads) {
-    private static final Duration DRAIN_LIMIT = Duration.ofSeconds(90);
-
+public record DataStoreSteps(ClusterDataStores stores, OldReplicas oldReplicas) {
     /**
      * Returns the step that grants the tenant access to its own key prefix or database, and to nothing else in the
      * datastore.
@@ -27,7 +25,7 @@ public record DataStoreSteps(ClusterDataStores stores, TenantWorkloads workloads
      */
     public ClusterStep revokeLogins() {
         return ClusterStep.of(StepTitles.REVOKE_LOGINS, Duration.ofSeconds(15), context -> {
-            workloads.terminatingReplicas().forEach(pod -> workloads.objects().awaitEnd(pod, DRAIN_LIMIT));
+            oldReplicas.awaitShutdown();
             return StorePart.of(stores.holding(context.lease()), context.spec())
                     .orElseThrow()
                     .revokeFormerLogins();

@@ -38,13 +38,21 @@ public record OldReplicas(TenantWorkloads workloads, IssuingClock clock) {
         workloads.terminatingReplicas().stream().sorted(FIRST_DELETED).forEach(this::requireEnd);
     }
 
+    /** Waits for all terminating replicas, each at most until shortly after its grace period. */
+    public void awaitShutdown() {
+        workloads.terminatingReplicas().stream().sorted(FIRST_DELETED).forEach(this::awaitShutdown);
+    }
+
     /**
      * Waits for the terminating replicas that have no encryption config, or whose config is deleted. They may lack the
      * key that new replicas encrypt with. Does not wait for longer than a normal shutdown, because the tenant has no
      * other replicas meanwhile.
      */
     public void awaitUnknownReaders(TenantSecrets secrets) {
-        terminating().filter(pod -> secrets.encryptionConfig(pod).isEmpty()).forEach(this::awaitShutdown);
+        terminating()
+                .filter(pod -> secrets.encryptionConfig(pod).isEmpty())
+                .map(PodView::object)
+                .forEach(this::awaitShutdown);
     }
 
     /**
@@ -59,7 +67,7 @@ public record OldReplicas(TenantWorkloads workloads, IssuingClock clock) {
             } else if (StartupFiles.mountedBy(pod).isEmpty()) {
                 // Earlier render revisions overwrite the config, so this replica's settings are unknown.
                 // Wait for a normal shutdown, but do not fail what may be an unrelated change.
-                awaitShutdown(pod);
+                awaitShutdown(pod.object());
             }
         });
     }
@@ -80,11 +88,11 @@ public record OldReplicas(TenantWorkloads workloads, IssuingClock clock) {
     }
 
     /** Gives up on a pod that has outlived its grace period, as on a lost node. */
-    private void awaitShutdown(PodView pod) {
-        Duration left = Duration.between(clock.serverTime(), endOfGracePeriod(pod.object()))
-                .plus(CLEANUP);
+    private void awaitShutdown(ClusterObject pod) {
+        Duration left =
+                Duration.between(clock.serverTime(), endOfGracePeriod(pod)).plus(CLEANUP);
         if (left.compareTo(Duration.ZERO) > 0) {
-            awaitEnd(pod.object(), Collections.min(List.of(left, LIMIT)));
+            awaitEnd(pod, Collections.min(List.of(left, LIMIT)));
         }
     }
 
