@@ -17,7 +17,7 @@ import java.util.Optional;
 record ObjectState(
         long generation,
         boolean urgent,
-        boolean refused,
+        boolean unreconciled,
         boolean deleting,
         boolean memberUnready,
         Optional<Long> readyReplicas,
@@ -74,9 +74,9 @@ record ObjectState(
                 || (!before.upgrading.equals(upgrading) && upgrading.orElse(true));
     }
 
-    /** Whether the status has begun to report that this generation of the spec cannot be applied. */
-    boolean isNewlyRefused(ObjectState before) {
-        return refused && (!before.refused || before.generation != generation);
+    /** Whether the status has begun to report that this generation of the spec is refused, or must wait. */
+    boolean isNewlyUnreconciled(ObjectState before) {
+        return unreconciled && (!before.unreconciled || before.generation != generation);
     }
 
     boolean requestsRecovery(ObjectState before) {
