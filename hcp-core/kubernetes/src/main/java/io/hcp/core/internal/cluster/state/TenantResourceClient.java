@@ -10,7 +10,6 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ConflictRetry;
 import io.hcp.core.internal.cluster.gateway.UnderCluster;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
-import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.DataRecord;
 import io.hcp.core.internal.cluster.record.HibernationState;
@@ -45,9 +44,8 @@ public final class TenantResourceClient {
     private boolean checked;
     private volatile boolean pruned;
     private volatile Optional<ParsedObject> parsed = Optional.empty();
-    private volatile Optional<CompletedObject> completed = Optional.empty();
     private volatile Claims claims = new Claims(Optional.empty(), List.of());
-    private volatile Optional<RefusedSpec> substitute = Optional.empty();
+    private final EffectiveSpec effective = new EffectiveSpec();
     private final AtomicReference<KnownDataRecord> dataRecord = new AtomicReference<>(KnownDataRecord.NONE);
 
     public TenantResourceClient(String tenant, UnderCluster cluster, Time time) {
@@ -58,22 +56,6 @@ public final class TenantResourceClient {
 
     /** A custom resource, and the spec and state that were parsed from it. */
     private record ParsedObject(ClusterObject object, TenantRecord record) {}
-
-    /**
-     * A custom resource as stored, and a copy whose spec also has the values that this library chose, such as the
-     * address.
-     */
-    private record CompletedObject(ClusterObject stored, ClusterObject merged) {}
-
-    /**
-     * The spec that is used in place of a rejected spec, with the rejected {@code metadata.generation} and the reason
-     * for the rejection.
-     */
-    private record RefusedSpec(long generation, Map<String, Object> spec, Finding refusal) {
-        boolean isFor(ClusterObject object) {
-            return object.generation() == generation;
-        }
-    }
 
     /**
      * The uids of the PersistentVolumeClaims that are known to hold etcd's data, and the uid of the custom resource
@@ -123,30 +105,26 @@ public final class TenantResourceClient {
      */
     public synchronized boolean useFallbackSpec(
             Function<ClusterObject, Optional<Map<String, Object>>> fallback, Finding refusal) {
-        Optional<ClusterObject> written = read().map(TenantResource::object).filter(object -> !object.isDeleting());
-        substitute = written.flatMap(object -> fallback.apply(object)
-                .map(spec -> LastSpec.withoutNewUpgrade(copies().withNeededVersion(object.with(spec, "spec")), object))
-                .map(spec -> new RefusedSpec(object.generation(), spec, refusal)));
+        Optional<EffectiveSpec.RefusedSpec> substitute = read().map(TenantResource::object)
+                .filter(object -> !object.isDeleting())
+                .flatMap(object -> fallback.apply(object)
+                        .map(spec -> LastSpec.withoutNewUpgrade(
+                                copies().withNeededVersion(object.with(spec, "spec")), object))
+                        .map(spec -> new EffectiveSpec.RefusedSpec(object.generation(), spec, refusal)));
+        effective.substitute(substitute);
         return substitute.isPresent();
     }
 
     /** Makes reads return the stored spec again. */
     public void useWrittenSpec() {
-        substitute = Optional.empty();
+        effective.substitute(Optional.empty());
     }
 
     /**
      * Returns why the spec in the custom resource was rejected. Empty unless {@link #useFallbackSpec} is in effect.
      */
     public Optional<Finding> refusal() {
-        return substitute.filter(other -> seen.filter(other::isFor).isPresent()).map(RefusedSpec::refusal);
-    }
-
-    private ClusterObject withEffectiveSpec(ClusterObject object) {
-        return substitute
-                .filter(other -> other.isFor(object))
-                .map(other -> object.with(other.spec(), "spec"))
-                .orElseGet(() -> completed(object));
+        return seen.flatMap(effective::refusal);
     }
 
     private KnownDataRecord copies() {
@@ -155,7 +133,7 @@ public final class TenantResourceClient {
 
     /** Returns the newest known copy of the tenant's data record. All reads are corrected by it. Sends no request. */
     public Optional<DataRecord> dataRecord() {
-        return seen.map(this::withEffectiveSpec).flatMap(copies()::newest);
+        return seen.map(effective::of).flatMap(copies()::newest);
     }
 
     void setSecrets(TenantSecrets secrets) {
@@ -181,35 +159,9 @@ public final class TenantResourceClient {
 
     private boolean isStoredStateOutdated() {
         return checked
-                && seen.map(this::withEffectiveSpec)
+                && seen.map(effective::of)
                         .filter(object -> !copies().correct(object).equals(object))
                         .isPresent();
-    }
-
-    /**
-     * Returns the object with the values that this library chose, such as the address, merged into its spec. The result
-     * is cached, because parsing is slow and the same object is read often.
-     */
-    private ClusterObject completed(ClusterObject object) {
-        CompletedObject latest = completed
-                .filter(known -> known.stored().equals(object))
-                .orElseGet(() -> new CompletedObject(object, AssignedFields.merge(object)));
-        completed = Optional.of(latest);
-        return latest.merged();
-    }
-
-    /**
-     * Converts a changed object into the form in which it is stored. While {@link #useFallbackSpec} is in effect,
-     * the stored spec is left as it is, and spec changes such as a new address are kept only in memory.
-     */
-    private ClusterObject asWritten(ClusterObject changed, ClusterObject stored) {
-        Optional<RefusedSpec> present = substitute.filter(other -> other.isFor(stored));
-        if (present.isEmpty()) {
-            return AssignedFields.separate(changed, stored);
-        }
-        RefusedSpec other = present.get();
-        substitute = Optional.of(new RefusedSpec(other.generation(), changed.object("spec"), other.refusal()));
-        return changed.with(stored.object("spec"), "spec");
     }
 
     /** Reads the custom resource with the spec as stored, even while {@link #useFallbackSpec} is in effect. */
@@ -248,9 +200,7 @@ public final class TenantResourceClient {
 
     /** Returns the cached object; empty if it does not exist or the cache is invalid. */
     public synchronized Optional<TenantResource> known() {
-        return checked
-                ? seen.map(this::withEffectiveSpec).map(copies()::correct).map(TenantResource::new)
-                : Optional.empty();
+        return checked ? seen.map(effective::of).map(copies()::correct).map(TenantResource::new) : Optional.empty();
     }
 
     /**
@@ -267,9 +217,8 @@ public final class TenantResourceClient {
 
     /** Frees the state that only an operation needs. */
     void trim() {
-        useWrittenSpec();
+        effective.clear();
         parsed = Optional.empty();
-        completed = Optional.empty();
     }
 
     /** Reads the custom resource. Throws with kind {@code NOT_FOUND} if it does not exist. */
@@ -389,7 +338,7 @@ public final class TenantResourceClient {
             }
             try {
                 ClusterObject stored = seen.orElse(changed);
-                ClusterObject written = asWritten(changed, stored);
+                ClusterObject written = effective.asWritten(changed, stored);
                 if (!written.equals(stored)) {
                     stored(store.apply(written));
                 }
