@@ -31,7 +31,7 @@ import java.util.TreeSet;
 /** A PostgreSQL server in memory. As with kine, each database behaves like an etcd. */
 public final class Databases implements PostgresqlConnector {
     /** Stands for the objects that an API server creates when it starts. */
-    public static final KeyValue FIRST_OBJECT =
+    private static final KeyValue FIRST_OBJECT =
             new KeyValue(Octets.utf8("/registry/namespaces/default"), Octets.utf8("{}"), 0);
 
     /** The fake etcd needs a certificate even where PostgreSQL does not. */
@@ -52,10 +52,15 @@ public final class Databases implements PostgresqlConnector {
     public Optional<FakeEtcd> serve(String tenantId) {
         Optional<FakeEtcd> database =
                 Optional.ofNullable(databases.get(tenantId)).filter(any -> admitted.contains(tenantId));
-        database.filter(found ->
-                        found.entries(KeyRange.only(FIRST_OBJECT.key())).isEmpty())
-                .ifPresent(empty -> empty.store(FIRST_OBJECT));
+        database.ifPresent(Databases::storeFirstObject);
         return database;
+    }
+
+    /** Does what an API server does at its start, before any client writes. */
+    public static void storeFirstObject(FakeEtcd etcd) {
+        if (etcd.entries(KeyRange.only(FIRST_OBJECT.key())).isEmpty()) {
+            etcd.store(FIRST_OBJECT);
+        }
     }
 
     /** Returns a tenant's database, even if the tenant cannot log in. */

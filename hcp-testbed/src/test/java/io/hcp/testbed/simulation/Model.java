@@ -239,7 +239,7 @@ final class Model {
         }
         List<FakeEtcd> serving = serving();
         if (driver == Driver.DEDICATED && authorities.isEmpty()) {
-            serving.forEach(Model::storeFirstObject);
+            serving.forEach(Databases::storeFirstObject); // The shared datastores do that themselves.
         }
         serving.forEach(this::checkValues);
         if (write) {
@@ -248,13 +248,6 @@ final class Model {
                     .findFirst()
                     .filter(any -> !policies.contains("Delete"))
                     .ifPresent(this::write);
-        }
-    }
-
-    /** An API server creates objects before any client does. The shared datastores simulate that themselves. */
-    private static void storeFirstObject(FakeEtcd etcd) {
-        if (etcd.entries(KeyRange.only(Databases.FIRST_OBJECT.key())).isEmpty()) {
-            etcd.store(Databases.FIRST_OBJECT);
         }
     }
 

@@ -8,6 +8,7 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.maintain.Maintainer;
 import io.hcp.core.internal.maintain.MaintenancePace;
 import io.hcp.testbed.fake.FakeUnderCluster;
@@ -126,6 +127,14 @@ public abstract class MaintainedPods {
 
     protected Optional<ClusterObject> object(String id) {
         return Optional.ofNullable(world.objects().get(id));
+    }
+
+    /** Replaces an object, as {@code kubectl edit} would. */
+    protected void replaceAsUser(ClusterObject edited) {
+        try (FakeUnderCluster user = world.open();
+                Lease lease = user.acquire("kubectl")) {
+            ClusterObject unused = user.objects().replace(lease, edited);
+        }
     }
 
     public static ClusterObject description(String name) {

@@ -11,7 +11,6 @@ import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.cluster.RequestedPods;
 import io.hcp.testbed.cluster.SharingWorld;
-import io.hcp.testbed.fake.FakeUnderCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -88,13 +87,7 @@ class PodsForegroundTest extends RequestedPods {
                 .awaitReady(LIMIT);
         put("one");
         ClusterObject edited = object(OWN).orElseThrow().with(null, "spec", "networkProfile", "address");
-        try (FakeUnderCluster user = world.open();
-                Lease lease = user.acquire("kubectl")) {
-            ClusterObject unused = user.objects()
-                    .replace(
-                            lease,
-                            konnectivity ? edited.with(null, "spec", "addons", "konnectivity", "address") : edited);
-        }
+        replaceAsUser(konnectivity ? edited.with(null, "spec", "addons", "konnectivity", "address") : edited);
 
         world.destroy(OWN, DeletionPropagation.FOREGROUND);
         answering();

@@ -19,10 +19,8 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.render.ObjectRenderer;
 import io.hcp.core.internal.cluster.view.ServiceView;
-import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.testbed.cluster.MaintainedPods;
-import io.hcp.testbed.fake.FakeUnderCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -168,10 +166,7 @@ class PodsSharedAddressTest extends MaintainedPods {
                 .with("acme.k8s.example", "spec", "networkProfile", "hostname")
                 .with(Map.of("name", "shared", "namespace", "gateways"), "spec", "networkProfile", "gateway");
 
-        try (FakeUnderCluster user = world.open();
-                Lease lease = user.acquire("kubectl")) {
-            ClusterObject unused = user.objects().replace(lease, edited);
-        }
+        replaceAsUser(edited);
         pass(Duration.ofMinutes(1));
 
         assertThat(hcp.get("acme").orElseThrow().endpoint()).hasToString("https://acme.k8s.example:443");

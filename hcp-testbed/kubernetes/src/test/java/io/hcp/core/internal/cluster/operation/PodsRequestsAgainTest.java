@@ -153,11 +153,7 @@ class PodsRequestsAgainTest extends RequestedPods {
 
     private void overwrite(ClusterObject backup) {
         ClusterObject present = object(backup.id()).orElseThrow();
-        try (FakeUnderCluster cluster = world.open();
-                Lease lease = cluster.acquire("kubectl")) {
-            cluster.objects()
-                    .replace(lease, present.with(backup.object("metadata", "annotations"), "metadata", "annotations"));
-        }
+        replaceAsUser(present.with(backup.object("metadata", "annotations"), "metadata", "annotations"));
     }
 
     @Test
