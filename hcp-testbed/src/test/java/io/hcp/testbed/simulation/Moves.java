@@ -27,7 +27,7 @@ record Moves(Administrator administrator, Platform platform, Model model, Histor
     }
 
     String request(SimulatedProcess process, String target, Random choice) {
-        Optional<String> location = location().filter(any -> kind != History.Store.ADOPTED);
+        Optional<String> location = location().filter(any -> kind != History.Store.ADOPTED && !isLocationUnknown());
         if (location.isEmpty()) {
             return Actions.NOTHING;
         }
@@ -42,6 +42,17 @@ record Moves(Administrator administrator, Platform platform, Model model, Histor
             administrator.apply(spec);
         }
         return location.get() + " to " + target + (byCall ? " by a call" : " by kubectl");
+    }
+
+    /**
+     * Whether a move was requested for a tenant whose record is lost. Its spec then names a datastore that never got the
+     * data, and an administrator would not move it from there.
+     */
+    private boolean isLocationUnknown() {
+        return model.tenant()
+                .filter(tenant -> DataLocation.source(tenant).isPresent()
+                        && Remedies.problem(tenant).contains("restore the annotation from a backup"))
+                .isPresent();
     }
 
     /** Makes Git name the datastore that has the data, if the CRD or the status refuses what it says. */
