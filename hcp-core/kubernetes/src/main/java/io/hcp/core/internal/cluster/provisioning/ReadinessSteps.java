@@ -42,6 +42,11 @@ public record ReadinessSteps(
                     || context.isPlanned(StepIds.START_DATASTORE)
                     || context.isPlanned(StepIds.ROLL_DATASTORE);
             String versions = await(context, needsAllMembers);
+            // Until a tenant has served, its version may change by any number of minors. Its first clients must not
+            // reach an old replica that cannot read what the new ones store.
+            if (!tenant.bootstrapped() && !context.isPlanned(StepIds.START_CONTROL_PLANE)) {
+                rollout.oldReplicas().awaitShutdown();
+            }
             // Unless the pods were just created, wait until they serve the latest certificates. This is needed even if
             // this plan issued none, because an earlier, interrupted operation may have done so.
             return context.isPlanned(StepIds.START_CONTROL_PLANE)
