@@ -82,4 +82,13 @@ class FoundInterruptionsTest {
                                 "1156757773,SHARED,DELETE,CREATE:5572:3000,CHANGE_FEATURE:2956:1000,KUBECTL_APPLY:599:1000,CANCEL:7950:1000,CREATE:7480:1000,KUBECTL_DELETE_TENANT:8287:60000,KUBECTL_APPLY:4:300,FAULT:8295:1000,OLDER_OBJECT:7027:1000,CHANGE_FEATURE:1321:1000"))
                 .contains("KUBECTL_DELETE_TENANT", "version 1.37.2");
     }
+
+    @Test
+    void creation_cancelledBeforeTheOwnerMarkerOfTheDatabase_writesItLater() {
+        assertThat(
+                        run(
+                                "-1994768483,POSTGRESQL,DELETE,KUBECTL_SNAPSHOT:0:8000,DELETE_BY_PLAN:3750:1000,KUBECTL_APPLY:7980:8000,CHANGE_FEATURE:6460:1000,KUBECTL_RESTORE:6914:300,CHANGE_FEATURE:7324:1000,APPLY:15:60000,TENANT_FROM_BACKUP:9853:60000"))
+                .contains("TENANT_FROM_BACKUP with status")
+                .doesNotContain("remedy");
+    }
 }

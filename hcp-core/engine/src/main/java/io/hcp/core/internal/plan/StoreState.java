@@ -33,6 +33,11 @@ public record StoreState(
         this(store, admitted, filled, own, Optional.empty(), List.of());
     }
 
+    /** Returns this state with a reason to grant the access again. */
+    public StoreState withOutdated(String reason) {
+        return new StoreState(store, admitted, filled, own, Optional.of(reason), formerLogins);
+    }
+
     /** Returns the failed precondition for a new tenant whose id already has data in the datastore. */
     public Obstacle foreign(String tenant) {
         return new Obstacle(

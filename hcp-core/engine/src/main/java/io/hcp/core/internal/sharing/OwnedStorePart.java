@@ -58,7 +58,15 @@ record OwnedStorePart(DataStores stores, OwnerMarkedPart part, String tenant, St
         stranger(state).ifPresent(owner -> {
             throw refusal(owner);
         });
-        return state;
+        return isHalfAdmitted(state) ? state.withOutdated("the tenant's owner marker is missing") : state;
+    }
+
+    /**
+     * Whether {@link #admit} may have stopped before its last write. Once the part has data, a missing marker makes it
+     * look like that of another installation whenever the tenant has no Deployment.
+     */
+    private boolean isHalfAdmitted(StoreState state) {
+        return state.admitted() && !state.filled() && part.note().isEmpty() && part.keepsNotes();
     }
 
     @Override
