@@ -91,4 +91,14 @@ class FoundInterruptionsTest {
                 .contains("TENANT_FROM_BACKUP with status")
                 .doesNotContain("remedy");
     }
+
+    @Test
+    @Tag("remedy")
+    void etcd_oneNodeIsDeletedAndAnotherVolumeIsLost_namesTheRecovery() {
+        assertThat(
+                        run(
+                                "2110260620,THREE_MEMBERS,RETAIN,ENCRYPT:4:20000,ENCRYPT:0:20000,APPLY:1077:8000,CANCEL:1665:60000,CHANGE_FEATURE:8584:8000,CANCEL:8196:60000,CANCEL:3937:0,KUBECTL_SCHEDULE:114:0,CHANGE_FEATURE:7692:0,CANCEL:8533:0,CHANGE_FEATURE:2105:300,RESTART_CONTAINER:9194:0,NODE_FAULT:994:3000,LOSE_VOLUME:1212:3000"))
+                .contains(
+                        "node-1 is lost and deleted", "LOSE_VOLUME data-acme-etcd-2", "remedy: recover from a member");
+    }
 }

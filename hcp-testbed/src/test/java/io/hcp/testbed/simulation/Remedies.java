@@ -6,6 +6,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.record.UpgradeState;
+import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.testbed.fake.UnderWorld;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -186,9 +187,19 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 .isPresent();
     }
 
-    /** Returns a claim that still has data. An administrator would find it in the members' logs. */
+    /** Returns a claim that has data and a node. An administrator would find it in the members' events and logs. */
     private Optional<String> claimWithData() {
-        return claims().stream().filter(world::hasData).map(ClusterObject::name).findFirst();
+        return claims().stream()
+                .filter(world::hasData)
+                .map(ClusterObject::name)
+                .filter(claim -> !isStranded(claim))
+                .findFirst();
+    }
+
+    private boolean isStranded(String claim) {
+        return Optional.ofNullable(world.objects().get(Kind.POD + " " + claim.substring("data-".length())))
+                .flatMap(pod -> new PodView(pod).whyUnschedulable())
+                .isPresent();
     }
 
     /** Returns the latest snapshot of the current tenant. An earlier tenant of the same name has a different CA. */

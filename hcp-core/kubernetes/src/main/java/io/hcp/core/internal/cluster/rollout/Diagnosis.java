@@ -187,9 +187,12 @@ public final class Diagnosis {
     }
 
     private static String ifStranded(PodView pod, boolean quorum) {
-        return pod.isMember() && quorum
+        if (!pod.isMember()) {
+            return "";
+        }
+        return quorum
                 ? replacement("the node of its volume will not return and you have a recent snapshot", pod)
-                : "";
+                : recovery("the node of its volume will not return and no majority is left", pod.tenant());
     }
 
     /**
@@ -212,12 +215,16 @@ public final class Diagnosis {
 
     /** Returns the advice to append to a remedy when etcd has no quorum. */
     public static String ifVolumesAreLost(String tenant) {
+        return recovery("volumes have lost their data", tenant);
+    }
+
+    private static String recovery(String condition, String tenant) {
         TenantNames names = new TenantNames("", tenant);
         String retain = names.dataStore().isPresent()
                 ? ""
                 : ", or set spec.lifecycle.deletionPolicy to Retain if it is being deleted";
-        return (" (if volumes have lost their data, restore the %s from a snapshot%s; or, if one volume still has the data,"
+        return (" (if %s, restore the %s from a snapshot%s; or, if one volume still has the data,"
                         + " keep that one and delete the others: kubectl annotate %s %s=CLAIM)")
-                .formatted(names.ownerKind(), retain, names.resource(), TenantResource.RECOVER_FROM);
+                .formatted(condition, names.ownerKind(), retain, names.resource(), TenantResource.RECOVER_FROM);
     }
 }
