@@ -101,4 +101,20 @@ class FoundInterruptionsTest {
                 .contains(
                         "node-1 is lost and deleted", "LOSE_VOLUME data-acme-etcd-2", "remedy: recover from a member");
     }
+
+    @Test
+    void encryption_orphanedReplicasLackTheFirstKeyAndTheirSecretsAreGone_sharesItFirst() {
+        assertThat(
+                        run(
+                                "1875518442,THREE_MEMBERS,SNAPSHOT,CHANGE_FEATURE:6262:1000,KUBECTL_DELETE_OBJECT:7705:1000,OLDER_COPY:4157:60000"))
+                .contains("Deployment acme Orphan", "OLDER_COPY TenantControlPlane");
+    }
+
+    @Test
+    void encryption_orphanedReplicasLackTheNextKeyAndTheirSecretsAreGone_sharesItFirst() {
+        assertThat(
+                        run(
+                                "1875518442,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:504:1000,CHANGE_FEATURE:6262:1000,SHARE_ADDRESS:5550:60000,KUBECTL_DELETE_OBJECT:7705:1000,OLDER_COPY:4157:60000,CHANGE_FEATURE:5487:0"))
+                .contains("Deployment acme Orphan", "CHANGE_FEATURE aesgcm");
+    }
 }

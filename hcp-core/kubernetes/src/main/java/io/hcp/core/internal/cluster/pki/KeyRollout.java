@@ -12,6 +12,7 @@ import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.TenantRecord;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -32,11 +33,16 @@ public final class KeyRollout {
      * Returns the spec for the first rollout: the desired spec, but with the current encryption settings.
      *
      * @param live the pod template of the existing replicas
+     * @param replicas lists them; only called if their config is lost or damaged
      * @return empty if no extra rollout is needed, because the replicas can already decrypt data that is written with
      *     the desired settings
      */
     public static Optional<TenantControlPlane> first(
-            TenantControlPlane desired, EncryptionState keys, Optional<PodView> live, TenantSecrets secrets) {
+            TenantControlPlane desired,
+            EncryptionState keys,
+            Optional<PodView> live,
+            TenantSecrets secrets,
+            Supplier<List<PodView>> replicas) {
         Optional<EncryptionAtRest> next = desired.kubernetes().encryptionAtRest();
         if (next.isEmpty() || live.isEmpty()) {
             return Optional.empty();
@@ -51,21 +57,30 @@ public final class KeyRollout {
                         .toList());
         Optional<String> config = secrets.encryptionConfig(live.get());
         boolean isLostOrOlder = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
+        Supplier<Optional<EncryptionAtRest>> guess = () -> begun.isEmpty() && hasOneWithoutKeys(replicas.get())
+                ? Optional.empty()
+                : inferred(live.get(), keys, begun.isEmpty() ? resources : begun)
+                        .or(() -> next);
         Optional<EncryptionAtRest> now;
         try {
             // A template is an older copy if it leaves out a resource that the API servers have begun to encrypt.
             isLostOrOlder |= !encryptsAll(config.flatMap(EncryptionFile::writing), begun);
             now = (isLostOrOlder ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
-            return towards(desired, inferred(live.get(), keys, begun).or(() -> next));
+            return towards(desired, guess.get());
         }
         // Without a data record, any of the resources may be encrypted already.
         if (isLostOrOlder
                 && (secrets.latestEncryptionConfig().isEmpty()
                         || !canStandIn(now, record.isPresent() ? begun : resources, keys))) {
-            return towards(desired, inferred(live.get(), keys, begun).or(() -> next));
+            return towards(desired, guess.get());
         }
         return towards(desired, now);
+    }
+
+    /** A replica without an encryption config shows that the first of the two rollouts has not finished. */
+    private static boolean hasOneWithoutKeys(List<PodView> replicas) {
+        return replicas.stream().anyMatch(pod -> pod.isActive() && !pod.mentions(EncryptionFile.NAME));
     }
 
     private static Optional<TenantControlPlane> towards(TenantControlPlane desired, Optional<EncryptionAtRest> now) {
@@ -76,15 +91,15 @@ public final class KeyRollout {
 
     /**
      * Returns settings that all replicas can decrypt, for a template whose config is lost or damaged. Keys reach the
-     * replicas in the order of their list, so all of them have the first one. Returns empty if nothing is known to be
-     * encrypted: a guess must never turn encryption off.
+     * replicas in the order of their list, so all of them have the first one. Returns empty if no key is known: a guess
+     * must never turn encryption off.
      */
-    private static Optional<EncryptionAtRest> inferred(PodView live, EncryptionState keys, List<String> begun) {
+    private static Optional<EncryptionAtRest> inferred(PodView live, EncryptionState keys, List<String> resources) {
         // Templates of earlier render revisions can write with KMS without saying so.
-        if (begun.isEmpty() || StartupFiles.mountedBy(live).isEmpty()) {
+        if (StartupFiles.mountedBy(live).isEmpty()) {
             return Optional.empty();
         }
-        EncryptionAtRest.Builder writer = EncryptionAtRest.builder().resources(begun);
+        EncryptionAtRest.Builder writer = EncryptionAtRest.builder().resources(resources);
         return writesWithKms(live)
                 ? Optional.of(writer.kms(true).build())
                 : keys.firstProvider().map(provider -> writer.provider(provider).build());
@@ -116,8 +131,9 @@ public final class KeyRollout {
      * Returns the tenant's spec and state for the first rollout, or {@code tenant} itself if one rollout is enough. The
      * result keeps the current encryption settings in its spec, but already lists the new key in its encryption state.
      */
-    public static TenantRecord first(TenantRecord tenant, Optional<PodView> live, TenantSecrets secrets) {
-        return first(tenant.spec(), tenant.encryption(), live, secrets)
+    public static TenantRecord first(
+            TenantRecord tenant, Optional<PodView> live, TenantSecrets secrets, Supplier<List<PodView>> replicas) {
+        return first(tenant.spec(), tenant.encryption(), live, secrets, replicas)
                 .map(tenant::withSpec)
                 .orElse(tenant);
     }

@@ -134,7 +134,8 @@ public record TenantObserver(
                                 desired,
                                 stored.record().map(TenantRecord::encryption).orElse(EncryptionState.NONE),
                                 workloads.lastTemplate(stored.deployment().map(DeploymentView::object)),
-                                stored.secrets())
+                                stored.secrets(),
+                                workloads::replicas)
                         .isPresent();
     }
 

@@ -81,7 +81,10 @@ public final class TenantRenderer {
      */
     public TenantRecord withKeyForReading(TenantRecord tenant) {
         return KeyRollout.first(
-                tenant, workloads.lastTemplate(cache.get(Kind.DEPLOYMENT, names.controlPlane())), cache.secrets());
+                tenant,
+                workloads.lastTemplate(cache.get(Kind.DEPLOYMENT, names.controlPlane())),
+                cache.secrets(),
+                workloads::replicas);
     }
 
     public synchronized void trim() {
