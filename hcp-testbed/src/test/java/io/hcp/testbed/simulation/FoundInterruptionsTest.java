@@ -117,4 +117,20 @@ class FoundInterruptionsTest {
                                 "1875518442,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:504:1000,CHANGE_FEATURE:6262:1000,SHARE_ADDRESS:5550:60000,KUBECTL_DELETE_OBJECT:7705:1000,OLDER_COPY:4157:60000,CHANGE_FEATURE:5487:0"))
                 .contains("Deployment acme Orphan", "CHANGE_FEATURE aesgcm");
     }
+
+    @Test
+    void finalSnapshot_olderSpecHasFewerMembers_startsAllThatHaveVolumes() {
+        assertThat(
+                        run(
+                                "-528348445,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_APPLY:4368:1000,ROTATE:7004:20000,OLDER_COPY:7718:20000,DELETE_BY_PLAN:9803:1000"))
+                .contains("three members", "OLDER_COPY EVERYTHING", "DELETE_BY_PLAN");
+    }
+
+    @Test
+    void finalSnapshot_olderSpecHasStartedTooFewMembers_startsAllThatHaveVolumes() {
+        assertThat(
+                        run(
+                                "-528348445,ONE_MEMBER,SNAPSHOT,ENCRYPT:0:20000,RECONCILE:7872:0,KUBECTL_CREDENTIAL:9017:0,OLDER_COPY:5559:300,KUBECTL_CREDENTIAL:4322:60000,FAULT:8719:20000,KUBECTL_APPLY:4368:1000,ROTATE:7004:20000,OLDER_COPY:7718:20000,CONTROL_ROTATION:5761:60000,KUBECTL_CREDENTIAL:2797:20000,KUBECTL_CREDENTIAL:2098:1000,NODE_FAULT:1581:3000,FAULT:2844:60000,NODE_FAULT:3645:8000,DELETE_BY_PLAN:9803:1000"))
+                .contains("three members", "OLDER_COPY EVERYTHING", "DELETE_BY_PLAN");
+    }
 }

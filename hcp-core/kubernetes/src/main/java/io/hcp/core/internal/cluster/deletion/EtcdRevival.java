@@ -52,16 +52,26 @@ public record EtcdRevival(
             return;
         }
         Optional<ClusterObject> running =
-                present.filter(set -> !set.isDeleting() && new StatefulSetView(set).replicas() > 0);
+                present.filter(set -> !set.isDeleting() && !isScaledDown(new StatefulSetView(set)));
         if (running.isEmpty()) {
             present.filter(set -> !set.isDeleting()).ifPresent(scaledDown -> cache.delete(context.lease(), scaledDown));
             present.ifPresent(set -> workloads.objects().awaitEnd(set, WorkloadWatch.LIMIT));
-            awaitQuorum(start(context, withAnyAddress(tenant)), tenant);
+            awaitQuorum(start(context, withMembersOfClaims(withAnyAddress(tenant))), tenant);
         } else if (!running.get().hasOwner()) {
             // An earlier attempt created this StatefulSet, which is why it has no owner.
             awaitQuorum(running.get(), tenant);
         }
     }
+    /** Whether etcd does not serve, and its StatefulSet leaves out members that have a volume. */
+    private boolean isScaledDown(StatefulSetView set) {
+        return set.replicas() == 0
+                || (set.object().hasOwner() && set.readyReplicas() == 0 && set.replicas() < membersOfClaims());
+    }
+
+    private int membersOfClaims() {
+        return VolumeClaims.of(workloads.claims(), List.of()).members();
+    }
+
     /**
      * Whether a majority of the members has outlived the StatefulSet and is ready, and one of them mounts a terminating
      * PersistentVolumeClaim. The data must then be read from these members, because no new pod can mount that claim.
@@ -85,6 +95,14 @@ public record EtcdRevival(
         return new ClientEndpoint(tenant.spec()).isKnown()
                 ? tenant
                 : tenant.withSpec(tenant.spec().withNetworkProfile(network -> network.address("192.0.2.1")));
+    }
+
+    /** A spec from an older backup may have fewer members than etcd needs for its quorum. */
+    private TenantRecord withMembersOfClaims(TenantRecord tenant) {
+        int members = membersOfClaims();
+        return members <= PodTopology.members(tenant.spec())
+                ? tenant
+                : tenant.withSpec(tenant.spec().withDataStore(store -> store.etcd(etcd -> etcd.members(members))));
     }
 
     /** The tenant may have had fewer members than its spec says, because a scale-up may not have finished. */
