@@ -2,6 +2,7 @@ package io.hcp.testbed.fake;
 
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.view.PodView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -71,6 +72,7 @@ final class UnderControllers {
         workloads(Kind.DEPLOYMENT).forEach(pods::adopt);
         workloads(Kind.STATEFUL_SET).forEach(pods::adopt);
         workloads(Kind.DEPLOYMENT).forEach(this::deployment);
+        reportOrphans();
         workloads(Kind.STATEFUL_SET).forEach(statefulSets::settle);
         world.volumes().settle();
         budgets.settle();
@@ -80,6 +82,16 @@ final class UnderControllers {
                 terminating.untilChange(),
                 world.machines().untilChange(),
                 world.volumes().untilChange()));
+    }
+
+    /** A kubelet also reports the readiness of a replica that has no Deployment, for example when its node returns. */
+    private void reportOrphans() {
+        if (world.machines().exist()) {
+            List.copyOf(world.entries().pods().orphans()).stream()
+                    .map(PodView::new)
+                    .filter(pod -> pod.isReplica() && pod.isActive() && !pod.isReady())
+                    .forEach(pod -> pods.writeReadiness(pod.object(), pods.hasStarted(pod.object())));
+        }
     }
 
     /**
