@@ -13,6 +13,7 @@ import io.hcp.core.internal.cluster.record.AssignedFields;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.StartupFiles;
 import io.hcp.core.internal.cluster.render.TenantNames;
+import io.hcp.core.internal.cluster.request.Request;
 import io.hcp.core.internal.cluster.view.PodView;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.testbed.cluster.SharingWorld;
@@ -313,6 +314,14 @@ final class Commands {
         List<ClusterObject> objects =
                 all(kinds).stream().filter(object -> !object.isDeleting()).toList();
         objects.forEach(object -> administrator.replaceFromBackup(object, withStatus));
+        // Without its status, a restore that was running is a new request.
+        objects.stream()
+                .filter(object -> !withStatus && object.kind().equals(Kind.OPERATION))
+                .map(Request::new)
+                .filter(request -> request.asked("restore", "snapshot").isPresent()
+                        && request.isOpen()
+                        && request.begun().isPresent())
+                .forEach(request -> model.restoreRequested());
         return objects.isEmpty() ? NOTHING : withStatus ? "with status" : "without status";
     }
 

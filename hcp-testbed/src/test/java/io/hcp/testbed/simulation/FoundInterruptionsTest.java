@@ -149,4 +149,12 @@ class FoundInterruptionsTest {
                                 "-528347400,ONE_MEMBER,RETAIN,LOSE_VOLUME:4091:60000,NODE_FAULT:1190:8000,KUBECTL_DELETE_OBJECT:5018:8000,NODE_FAULT:8795:300"))
                 .contains("Deployment acme Orphan", "node-1 is lost");
     }
+
+    @Test
+    void runningRestore_recreatedWithoutStatusWhileItsTenantIsDeleted_isANewRequest() {
+        assertThat(
+                        run(
+                                "-528347011,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:3558:8000,KUBECTL_DELETE_TENANT:513:0,REQUESTS_FROM_BACKUP:793:60000"))
+                .contains("KUBECTL_DELETE_TENANT", "REQUESTS_FROM_BACKUP without status");
+    }
 }
