@@ -33,7 +33,7 @@ public final class KeyRollout {
      * Returns the spec for the first rollout: the desired spec, but with the current encryption settings.
      *
      * @param live the pod template of the existing replicas
-     * @param replicas lists them; only called if their config is lost or damaged
+     * @param replicas lists the pods of the API servers; only called if their config is lost or damaged
      * @return empty if no extra rollout is needed, because the replicas can already decrypt data that is written with
      *     the desired settings
      */
@@ -80,7 +80,7 @@ public final class KeyRollout {
 
     /** A replica without an encryption config shows that the first of the two rollouts has not finished. */
     private static boolean hasOneWithoutKeys(List<PodView> replicas) {
-        return replicas.stream().anyMatch(pod -> pod.isActive() && !pod.mentions(EncryptionFile.NAME));
+        return replicas.stream().anyMatch(pod -> !pod.isTerminated() && !pod.mentions(EncryptionFile.NAME));
     }
 
     private static Optional<TenantControlPlane> towards(TenantControlPlane desired, Optional<EncryptionAtRest> now) {
@@ -90,9 +90,9 @@ public final class KeyRollout {
     }
 
     /**
-     * Returns settings that all replicas can decrypt, for a template whose config is lost or damaged. Keys reach the
-     * replicas in the order of their list, so all of them have the first one. Returns empty if no key is known: a guess
-     * must never turn encryption off.
+     * Returns the settings that the replicas most likely can decrypt, for a template whose config is lost or damaged.
+     * Keys reach the replicas in the order of their list, so the oldest one is chosen. Returns empty if no key is known;
+     * the caller then keeps the desired settings, so that encryption stays on.
      */
     private static Optional<EncryptionAtRest> inferred(PodView live, EncryptionState keys, List<String> resources) {
         // Templates of earlier render revisions can write with KMS without saying so.
