@@ -40,7 +40,7 @@ public record EtcdRevival(
         WorkloadWatch watch,
         EtcdStart starter) {
     /**
-     * Starts etcd and waits for a quorum. Does nothing if the tenant's StatefulSet is still running, if members without
+     * Starts etcd and waits for a quorum. Does nothing if the tenant's StatefulSet can still serve, if members without
      * a StatefulSet serve from a deleted claim, or if the tenant uses a shared datastore.
      */
     void ensure(StepContext context, TenantRecord tenant) {
@@ -62,14 +62,28 @@ public record EtcdRevival(
             awaitQuorum(running.get(), tenant);
         }
     }
-    /** Whether etcd does not serve, and its StatefulSet leaves out members that have a volume. */
+    /**
+     * Whether etcd does not serve, and its StatefulSet leaves out members that have a volume. False while a claim is
+     * terminating, because only its pod keeps that claim.
+     */
     private boolean isScaledDown(StatefulSetView set) {
         return set.replicas() == 0
-                || (set.object().hasOwner() && set.readyReplicas() == 0 && set.replicas() < membersOfClaims());
+                || (set.readyReplicas() == 0
+                        && set.replicas() < membersOfClaims()
+                        && workloads.claims().stream().noneMatch(ClusterObject::isDeleting));
     }
 
+    /** Returns 0 if the tenant has never served, because additional members could then found a second etcd. */
     private int membersOfClaims() {
-        return VolumeClaims.of(workloads.claims(), List.of()).members();
+        return starter.hasNeverServed()
+                ? 0
+                : VolumeClaims.of(usableClaims(), List.of()).members();
+    }
+
+    private List<ClusterObject> usableClaims() {
+        return workloads.claims().stream()
+                .filter(claim -> !claim.isDeleting() && !new ClaimView(claim).wasCreatedEmpty())
+                .toList();
     }
 
     /**
@@ -146,7 +160,8 @@ public record EtcdRevival(
         try {
             watch.awaitEtcd(set, StatefulSetView::hasReadyMember, watch.deadline());
         } catch (HcpException e) {
-            if (e.kind() != ErrorKind.COMPONENT_FAILED || PodTopology.members(tenant.spec()) == 1) {
+            if (e.kind() != ErrorKind.COMPONENT_FAILED
+                    || Math.max(PodTopology.members(tenant.spec()), new StatefulSetView(set).replicas()) == 1) {
                 throw e;
             }
             throw new HcpException(
@@ -171,9 +186,7 @@ public record EtcdRevival(
      * can be recognized later.
      */
     private int members(Lease lease, TenantRecord tenant) {
-        List<ClusterObject> claims = workloads.claims().stream()
-                .filter(claim -> !claim.isDeleting() && !new ClaimView(claim).wasCreatedEmpty())
-                .toList();
+        List<ClusterObject> claims = usableClaims();
         List<String> recorded = resource.require().volumes();
         int desired = PodTopology.members(tenant.spec());
         int had = formerMembers(tenant, recorded);
