@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "54ff39d4"
-inputs: "771d4ddb9c5e7fc1"
+commit: "2ded67bb"
+inputs: "1d07716e0136c5f0"
 date: "2027-01-04"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 211
+seconds: 174
 figures:
-- "during the rollout, 0 of 401 requests failed on new connections and 0 of 401 on\
+- "during the rollout, 0 of 361 requests failed on new connections and 0 of 361 on\
   \ long-lived ones (1 declined and sent again)"
-- "all 42 acknowledged writes were stored and reached all watches"
+- "all 38 acknowledged writes were stored and reached all watches"
 problems: []
