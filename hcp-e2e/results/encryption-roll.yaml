@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "5ba98859"
-inputs: "b998c19175e3352f"
+commit: "31df3a7e"
+inputs: "520cedad7facc25b"
 date: "2027-01-04"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 131
+seconds: 117
 figures:
-- "0 of 2922 requests failed on new connections and 0 of 974 on long-lived ones (3\
+- "0 of 2672 requests failed on new connections and 0 of 891 on long-lived ones (1\
   \ declined and sent again)"
 problems: []
