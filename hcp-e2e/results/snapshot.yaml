@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "5e871b2f"
-inputs: "d1329e65dc779d37"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 320
+commit: "74805a4f"
+inputs: "290d80657dc45c97"
+date: "2027-01-04"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 126
 figures:
-- "100000 keys were saved and restored with a 64 MB heap at 1890 keys/s, 3.4 times\
+- "100000 keys were saved and restored with a 64 MB heap at 5308 keys/s, 2.8 times\
   \ the speed of `etcdctl make-mirror`; a restore finished after 5 kills"
 problems: []
