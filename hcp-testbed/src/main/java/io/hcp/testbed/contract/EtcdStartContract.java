@@ -1,7 +1,6 @@
 package io.hcp.testbed.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdClient;
@@ -114,7 +113,6 @@ public abstract class EtcdStartContract {
                     etcd.cluster().addLearner(Set.of(hosts.peerUrl(joining))).id();
             start(flags, joining);
             assertServe(joining);
-            assertThatThrownBy(() -> members(joining)).hasMessageContaining("rpc not supported for learner");
             assertSoon(() -> {
                 etcd.cluster().promote(learner);
                 return true;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * A learner of a real etcd is not ready. With authentication by certificate, only the leader accepts its promotion.
+ * A learner of a real etcd is not ready and rejects requests. With authentication by certificate, only the leader accepts its promotion.
  */
 class PromotionIT {
     private final CertificateAuthority authority = ContractEtcd.newAuthority();
@@ -57,6 +57,10 @@ class PromotionIT {
             assertThat(all.get(2).awaitLeader()).isTrue();
 
             assertThat(all.get(2).readiness()).contains("[-]non_learner failed");
+            try (EtcdClient unpromoted = all.get(2).subject().as("root")) {
+                assertThatThrownBy(() -> unpromoted.cluster().members())
+                        .hasMessageContaining("rpc not supported for learner");
+            }
             assertThatThrownBy(() -> follower.cluster().promote(learner)).hasMessageContaining("request timed out");
             await().atMost(Duration.ofMinutes(1))
                     .ignoreException(HcpException.class)
