@@ -22,15 +22,16 @@ record OwnedStorePart(DataStores stores, OwnerMarkedPart part, String tenant, St
         return new PartOwner(stores.place(), tenant);
     }
 
+    /** Reads the owner marker, unless the part is unused and so has no owner. */
+    private Optional<PartOwner> marker(StoreState state) {
+        return state.admitted() || state.filled() ? part.note().map(PartOwner::parse) : Optional.empty();
+    }
+
     /**
      * Returns a description of the owner if the data under this tenant id belongs to another tenant. Returns empty if
      * this tenant owns the data or may take it over.
      */
-    private Optional<String> stranger(StoreState state) {
-        if (!state.admitted() && !state.filled()) {
-            return Optional.empty();
-        }
-        Optional<PartOwner> noted = part.note().map(PartOwner::parse);
+    private Optional<String> stranger(StoreState state, Optional<PartOwner> noted) {
         if (noted.isEmpty()) {
             boolean used = state.admitted() && state.filled() && part.keepsNotes();
             return used && !stores.serves(tenant, tenantId)
@@ -55,18 +56,21 @@ record OwnedStorePart(DataStores stores, OwnerMarkedPart part, String tenant, St
     @Override
     public StoreState observe() {
         StoreState state = part.observe();
-        stranger(state).ifPresent(owner -> {
+        Optional<PartOwner> marker = marker(state);
+        stranger(state, marker).ifPresent(owner -> {
             throw refusal(owner);
         });
-        return isHalfAdmitted(state) ? state.withOutdated("the tenant's owner marker is missing") : state;
+        return marker.isEmpty() && isHalfAdmitted(state)
+                ? state.withOutdated("the tenant's owner marker is missing")
+                : state;
     }
 
     /**
-     * Whether {@link #admit} may have stopped before its last write. Once the part has data, a missing marker makes it
+     * Whether {@link #admit} may have stopped before it wrote the marker. Once the part has data, a missing marker makes it
      * look like that of another installation whenever the tenant has no Deployment.
      */
     private boolean isHalfAdmitted(StoreState state) {
-        return state.admitted() && !state.filled() && part.note().isEmpty() && part.keepsNotes();
+        return state.admitted() && !state.filled() && part.keepsNotes();
     }
 
     @Override
@@ -76,7 +80,8 @@ record OwnedStorePart(DataStores stores, OwnerMarkedPart part, String tenant, St
 
     private Optional<String> others() {
         try {
-            return stranger(part.observe());
+            StoreState state = part.observe();
+            return stranger(state, marker(state));
         } catch (InvalidSpecException e) {
             // The datastore role that is named like the tenant id does not belong to a tenant.
             return Optional.of("a datastore user that is not a tenant");

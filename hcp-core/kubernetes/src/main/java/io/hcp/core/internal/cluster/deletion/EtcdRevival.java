@@ -51,12 +51,13 @@ public record EtcdRevival(
         if (present.isEmpty() && orphansServeFromDeletedClaim(tenant)) {
             return;
         }
+        List<ClusterObject> claims = workloads.claims();
         Optional<ClusterObject> running =
-                present.filter(set -> !set.isDeleting() && !isScaledDown(new StatefulSetView(set)));
+                present.filter(set -> !set.isDeleting() && !needsMoreMembers(new StatefulSetView(set), claims));
         if (running.isEmpty()) {
             present.filter(set -> !set.isDeleting()).ifPresent(scaledDown -> cache.delete(context.lease(), scaledDown));
             present.ifPresent(set -> workloads.objects().awaitEnd(set, WorkloadWatch.LIMIT));
-            awaitQuorum(start(context, withMembersOfClaims(withAnyAddress(tenant))), tenant);
+            awaitQuorum(start(context, withMembersOf(claims, withAnyAddress(tenant))), tenant);
         } else if (!running.get().hasOwner()) {
             // An earlier attempt created this StatefulSet, which is why it has no owner.
             awaitQuorum(running.get(), tenant);
@@ -66,22 +67,22 @@ public record EtcdRevival(
      * Whether etcd does not serve, and its StatefulSet leaves out members that have a volume. False while a claim is
      * terminating, because only its pod keeps that claim.
      */
-    private boolean isScaledDown(StatefulSetView set) {
+    private boolean needsMoreMembers(StatefulSetView set, List<ClusterObject> claims) {
         return set.replicas() == 0
                 || (set.readyReplicas() == 0
-                        && set.replicas() < membersOfClaims()
-                        && workloads.claims().stream().noneMatch(ClusterObject::isDeleting));
+                        && set.replicas() < membersOf(claims)
+                        && claims.stream().noneMatch(ClusterObject::isDeleting));
     }
 
     /** Returns 0 if the tenant has never served, because additional members could then found a second etcd. */
-    private int membersOfClaims() {
+    private int membersOf(List<ClusterObject> claims) {
         return starter.hasNeverServed()
                 ? 0
-                : VolumeClaims.of(usableClaims(), List.of()).members();
+                : VolumeClaims.of(usable(claims), List.of()).members();
     }
 
-    private List<ClusterObject> usableClaims() {
-        return workloads.claims().stream()
+    private static List<ClusterObject> usable(List<ClusterObject> claims) {
+        return claims.stream()
                 .filter(claim -> !claim.isDeleting() && !new ClaimView(claim).wasCreatedEmpty())
                 .toList();
     }
@@ -112,8 +113,8 @@ public record EtcdRevival(
     }
 
     /** A spec from an older backup may have fewer members than etcd needs for its quorum. */
-    private TenantRecord withMembersOfClaims(TenantRecord tenant) {
-        int members = membersOfClaims();
+    private TenantRecord withMembersOf(List<ClusterObject> claims, TenantRecord tenant) {
+        int members = membersOf(claims);
         return members <= PodTopology.members(tenant.spec())
                 ? tenant
                 : tenant.withSpec(tenant.spec().withDataStore(store -> store.etcd(etcd -> etcd.members(members))));
@@ -186,7 +187,7 @@ public record EtcdRevival(
      * can be recognized later.
      */
     private int members(Lease lease, TenantRecord tenant) {
-        List<ClusterObject> claims = usableClaims();
+        List<ClusterObject> claims = usable(workloads.claims());
         List<String> recorded = resource.require().volumes();
         int desired = PodTopology.members(tenant.spec());
         int had = formerMembers(tenant, recorded);
