@@ -81,9 +81,13 @@ public record TenantRecord(
      */
     public static TenantRecord planned(TenantControlPlane desired, Optional<TenantRecord> known) {
         TenantRecord before = known.orElseGet(() -> of(desired, Ports.UNASSIGNED));
-        return before.withSpec(desired)
-                .withPorts(before.ports().asDesired(desired))
+        return before.changedTo(desired)
                 .withEncryption(before.encryption().with(desired.kubernetes().encryptionAtRest()));
+    }
+
+    /** Returns a copy with another spec and its ports, but with the same encryption keys. */
+    public TenantRecord changedTo(TenantControlPlane desired) {
+        return withSpec(desired).withPorts(ports.asDesired(desired));
     }
 
     public TenantRecord withSpec(TenantControlPlane changed) {

@@ -57,30 +57,45 @@ public final class KeyRollout {
                         .toList());
         Optional<String> config = secrets.encryptionConfig(live.get());
         boolean isLostOrOlder = config.isEmpty() && live.get().mentions(EncryptionFile.NAME);
-        Supplier<Optional<EncryptionAtRest>> guess = () -> begun.isEmpty() && hasOneWithoutKeys(replicas.get())
-                ? Optional.empty()
-                : inferred(live.get(), keys, begun.isEmpty() ? resources : begun)
-                        .or(() -> next);
         Optional<EncryptionAtRest> now;
         try {
             // A template is an older copy if it leaves out a resource that the API servers have begun to encrypt.
             isLostOrOlder |= !encryptsAll(config.flatMap(EncryptionFile::writing), begun);
             now = (isLostOrOlder ? secrets.latestEncryptionConfig() : config).flatMap(EncryptionFile::writing);
         } catch (InvalidSpecException e) {
-            return towards(desired, guess.get());
+            return towards(desired, guess(next.get(), keys, begun, live.get(), replicas));
         }
         // Without a data record, any of the resources may be encrypted already.
         if (isLostOrOlder
                 && (secrets.latestEncryptionConfig().isEmpty()
                         || !canStandIn(now, record.isPresent() ? begun : resources, keys))) {
-            return towards(desired, guess.get());
+            return towards(desired, guess(next.get(), keys, begun, live.get(), replicas));
         }
         return towards(desired, now);
     }
 
-    /** A replica without an encryption config shows that the first of the two rollouts has not finished. */
-    private static boolean hasOneWithoutKeys(List<PodView> replicas) {
-        return replicas.stream().anyMatch(pod -> !pod.isTerminated() && !pod.mentions(EncryptionFile.NAME));
+    /**
+     * Returns the settings that the replicas most likely write with, if their config is lost or damaged.
+     *
+     * @param begun the resources that are known to be encrypted
+     * @return empty if they write plaintext
+     */
+    private static Optional<EncryptionAtRest> guess(
+            EncryptionAtRest next,
+            EncryptionState keys,
+            List<String> begun,
+            PodView live,
+            Supplier<List<PodView>> replicas) {
+        // A replica without an encryption config shows that the first of the two rollouts has not finished.
+        if (begun.isEmpty() && replicas.get().stream().anyMatch(KeyRollout::runsWithoutKeys)) {
+            return Optional.empty();
+        }
+        List<String> resources = begun.isEmpty() ? EncryptionState.resourcesOf(next) : begun;
+        return Optional.of(inferred(live, keys, resources).orElse(next));
+    }
+
+    private static boolean runsWithoutKeys(PodView replica) {
+        return !replica.isTerminated() && !replica.mentions(EncryptionFile.NAME);
     }
 
     private static Optional<TenantControlPlane> towards(TenantControlPlane desired, Optional<EncryptionAtRest> now) {

@@ -150,10 +150,9 @@ public record RestoreSteps(
     private void storeRecord(StepContext context, Restoration restoration) {
         TenantControlPlane desired = context.plannedSpec();
         Optional<TenantRecord> from = context.plan().from();
-        TenantRecord planned = TenantRecord.planned(desired, from);
         // A key that the spec adds is listed only after its Secret exists, or it would count as lost.
-        TenantRecord fresh =
-                from.map(known -> planned.withEncryption(known.encryption())).orElse(planned);
+        TenantRecord fresh = from.map(known -> known.changedTo(desired))
+                .orElseGet(() -> TenantRecord.planned(desired, Optional.empty()));
         if (resource.present().isEmpty()) {
             cache.createTenant(context.lease(), restoring(restoration, fresh, from.isEmpty()), desired.dataStore());
             resource.edit(context.lease(), object -> RestoreProgress.begun(object, clock.serverTime()));
