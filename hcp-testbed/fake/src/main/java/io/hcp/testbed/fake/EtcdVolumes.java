@@ -159,9 +159,7 @@ final class EtcdVolumes {
 
     /** Returns whether the member passes {@code /readyz}: it runs, votes and knows a leader. */
     boolean serves(String host) {
-        return at(host).filter(etcd ->
-                        etcd.members().isVoting(client(host)) && etcd.members().hasLeader())
-                .isPresent();
+        return knowsLeader(host) && at(host).orElseThrow().members().isVoting(client(host));
     }
 
     static URI client(String host) {

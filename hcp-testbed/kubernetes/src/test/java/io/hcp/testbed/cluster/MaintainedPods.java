@@ -8,7 +8,6 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.ClusterBackend;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
-import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.maintain.Maintainer;
 import io.hcp.core.internal.maintain.MaintenancePace;
 import io.hcp.testbed.fake.FakeUnderCluster;
@@ -131,9 +130,8 @@ public abstract class MaintainedPods {
 
     /** Replaces an object, as {@code kubectl edit} would. */
     protected void replaceAsUser(ClusterObject edited) {
-        try (FakeUnderCluster user = world.open();
-                Lease lease = user.acquire("kubectl")) {
-            ClusterObject unused = user.objects().replace(lease, edited);
+        try (FakeUnderCluster user = world.open()) {
+            ClusterObject unused = user.objects().replaceAsUser(edited);
         }
     }
 

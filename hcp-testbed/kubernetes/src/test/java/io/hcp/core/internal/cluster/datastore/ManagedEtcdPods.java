@@ -64,6 +64,14 @@ abstract class ManagedEtcdPods {
         with(hcp -> hcp.apply(tenant).awaitReady(LIMIT));
     }
 
+    /** Starts over with a datastore of this many members, and a tenant that has written one key. */
+    void begin(int members) {
+        world = new UnderWorld();
+        apply(store(members));
+        create(ACME);
+        write(ACME, "one");
+    }
+
     /** Runs work in a process that is killed after this many writes. Returns false if the work ends before that. */
     boolean killAfter(int write, Consumer<HostedControlPlanes> work) {
         FakeUnderCluster victim = world.open().crashAt(write, true);

@@ -44,12 +44,6 @@ class PodsManagedEtcdLearnerTest extends ManagedEtcdPods {
         assertThat(stored(ACME)).containsExactly("one");
     }
 
-    private void begin(int members) {
-        apply(store(members));
-        create(ACME);
-        write(ACME, "one");
-    }
-
     /** Applies a spec with three members, and lets this member start only after that has failed. */
     private void leaveAsLearner(int member) {
         world.breakPods(pod -> pod.name().equals("shared--etcd-" + member));

@@ -33,13 +33,6 @@ class PodsManagedEtcdLossTest extends ManagedEtcdPods {
     /** Only the nightly build kills the process after every write. */
     private static final int STRIDE = Boolean.getBoolean("hcp.full") ? 1 : 4;
 
-    private void begin(int members) {
-        world = new UnderWorld();
-        apply(store(members));
-        create(ACME);
-        write(ACME, "one");
-    }
-
     @Test
     void apply_twoOfFiveVolumesLost_replacesTheirMembers() {
         begin(5);
