@@ -157,4 +157,12 @@ class FoundInterruptionsTest {
                                 "-528347011,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:3558:8000,KUBECTL_DELETE_TENANT:513:0,REQUESTS_FROM_BACKUP:793:60000"))
                 .contains("KUBECTL_DELETE_TENANT", "REQUESTS_FROM_BACKUP without status");
     }
+
+    @Test
+    void deletion_newResourceNamesAnotherDatastoreThanTheRetainedData_keepsTheCas() {
+        assertThat(
+                        run(
+                                "1507802791,PASSWORDS,RETAIN,APPLY:5124:300,DELETE:7825:0,FAULT:5562:20000,UPGRADE:1516:1000,KUBECTL_INVALID_EDIT:2378:300,MOVE:7834:3000,DELETE:6885:0,MOVE:1603:60000"))
+                .contains("remedy: create the tenant again in store");
+    }
 }

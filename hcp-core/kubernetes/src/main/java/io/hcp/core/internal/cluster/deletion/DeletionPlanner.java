@@ -2,6 +2,7 @@ package io.hcp.core.internal.cluster.deletion;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
+import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
@@ -24,6 +25,7 @@ import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.Irreversible;
 import io.hcp.core.internal.plan.StepReasons;
 import io.hcp.core.internal.plan.StoreState;
+import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.step.StepPlan;
 import java.util.List;
@@ -60,8 +62,9 @@ public record DeletionPlanner(
     public ObservedClusterTenant observe(StoredTenant stored) {
         boolean hasServed = stored.served() == Served.YES
                 && stored.resource().filter(TenantResource::isWhole).isPresent();
+        Optional<TenantRecord> record = stored.recordToDelete().map(found -> keepingDataElsewhere(found, stored));
         return new ObservedClusterTenant(
-                stored.recordToDelete(),
+                record,
                 true,
                 false,
                 stored.retainedIdWithMarker(),
@@ -76,12 +79,27 @@ public record DeletionPlanner(
                 false,
                 Map.of(),
                 TenantContent.WELL,
-                stored.recordToDelete().flatMap(record -> stores.tenants().toLeave(record, hasServed)),
+                record.flatMap(found -> stores.tenants().toLeave(found, hasServed)),
                 false,
                 Map.of(),
                 stored.served(),
                 NodeRepairs.NONE);
     }
+
+    /**
+     * A new custom resource that names the wrong datastore can neither save nor delete the retained data. Its deletion
+     * must then keep the CAs and keys that this data needs.
+     */
+    private static TenantRecord keepingDataElsewhere(TenantRecord record, StoredTenant stored) {
+        boolean isElsewhere = stored.retainedId().isPresent()
+                && stored.retained()
+                        .filter(before -> !Stores.of(before.spec()).equals(Stores.of(record.spec())))
+                        .isPresent();
+        return isElsewhere
+                ? record.withSpec(record.spec().withLifecycle(life -> life.deletionPolicy(DeletionPolicy.RETAIN)))
+                : record;
+    }
+
     /** Plans the deletion of a tenant that has already been observed. Makes no API calls. */
     public StepPlan<ClusterStep> plan(TenantControlPlane spec, ObservedClusterTenant observed) {
         return plan(spec, observed, List.of());
