@@ -165,4 +165,12 @@ class FoundInterruptionsTest {
                                 "1507802791,PASSWORDS,RETAIN,APPLY:5124:300,DELETE:7825:0,FAULT:5562:20000,UPGRADE:1516:1000,KUBECTL_INVALID_EDIT:2378:300,MOVE:7834:3000,DELETE:6885:0,MOVE:1603:60000"))
                 .contains("remedy: create the tenant again in store");
     }
+
+    @Test
+    void lostRecord_moveFromNamesTheWrongDatastore_isCorrectedFirst() {
+        assertThat(
+                        run(
+                                "1507802813,ONE_MEMBER,RETAIN,KUBECTL_DELETE_TENANT:5665:20000,OLDER_COPY:3596:0,CHANGE_FEATURE:8344:60000,ENTER_MANAGED_ETCD:5289:100000,ENTER_MANAGED_ETCD:2159:3000,DELETE_BY_PLAN:6660:60000,KUBECTL_INVALID_EDIT:9320:0,MOVE:7727:0"))
+                .containsSubsequence("remedy: name datastore DedicatedEtcd", "remedy: restore the annotation");
+    }
 }

@@ -3,6 +3,7 @@ package io.hcp.testbed.simulation;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.etcd.KeyValue;
 import io.hcp.api.etcd.Octets;
+import io.hcp.api.model.DataStoreProfile;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.adoption.AdoptionStage;
 import io.hcp.core.internal.cluster.form.ClusterObject;
@@ -134,6 +135,16 @@ final class Model {
             driver = used.get(0);
             world.apiServers().serve(Platform.NAME, secrets());
         }
+    }
+
+    /** Returns the name of the datastore from which the tenant last served. */
+    String dataStore() {
+        return switch (driver) {
+            case DEDICATED -> DataStoreProfile.DEDICATED_ETCD;
+            case MANAGED_ETCD -> ManagedStore.NAME;
+            case SHARED_ETCD -> store.isPostgresql() ? Platform.OTHER_STORE : Platform.STORE;
+            case POSTGRESQL -> store.isPostgresql() ? Platform.STORE : Platform.OTHER_STORE;
+        };
     }
 
     private Driver driverOf(PodView replica) {

@@ -2,7 +2,9 @@ package io.hcp.testbed.simulation;
 
 import io.hcp.api.model.DataStoreProfile;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.record.DataLocation;
+import io.hcp.core.internal.spec.value.Stores;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,7 +29,7 @@ record Moves(Administrator administrator, Platform platform, Model model, Histor
     }
 
     String request(SimulatedProcess process, String target, Random choice) {
-        Optional<String> location = location().filter(any -> kind != History.Store.ADOPTED && !isLocationUnknown());
+        Optional<String> location = location().filter(any -> kind != History.Store.ADOPTED);
         if (location.isEmpty()) {
             return Actions.NOTHING;
         }
@@ -44,15 +46,17 @@ record Moves(Administrator administrator, Platform platform, Model model, Histor
         return location.get() + " to " + target + (byCall ? " by a call" : " by kubectl");
     }
 
-    /**
-     * Whether a move was requested for a tenant whose record is lost. Its spec then names a datastore that never got the
-     * data, and an administrator would not move it from there.
-     */
-    private boolean isLocationUnknown() {
-        return model.tenant()
-                .filter(tenant -> DataLocation.source(tenant).isPresent()
-                        && Remedies.problem(tenant).contains("restore the annotation from a backup"))
-                .isPresent();
+    /** Makes Git name the datastore from which the tenant last served, if a custom resource without a record does not. */
+    Optional<String> correctLocation(ClusterObject tenant) {
+        String actual = model.dataStore();
+        String named = DataLocation.source(tenant).orElse(DataLocation.desired(tenant));
+        if (named.equals(actual)
+                || DataLocation.stored(tenant).isPresent()
+                || !administrator.acceptsDataStore(Stores.at(platform.tenant(), actual))) {
+            return Optional.empty();
+        }
+        platform.move(actual, actual);
+        return Optional.of("name datastore " + actual);
     }
 
     /** Makes Git name the datastore that has the data, if the CRD or the status refuses what it says. */

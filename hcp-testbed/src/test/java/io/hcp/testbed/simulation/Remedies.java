@@ -54,10 +54,12 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of("delete the record of the deleted tenant");
         }
         if (problem.contains("restore the annotation from a backup")) {
-            return actions.commands().backups().lastRecord().map(record -> {
-                administrator.update(tenant.withAnnotation(TenantResource.RECORD_ANNOTATION, record));
-                return "restore the annotation";
-            });
+            return actions.moves()
+                    .correctLocation(tenant)
+                    .or(() -> actions.commands().backups().lastRecord().map(record -> {
+                        administrator.update(tenant.withAnnotation(TenantResource.RECORD_ANNOTATION, record));
+                        return "restore the annotation";
+                    }));
         }
         if (tenant.isDeleting()
                 && problem.contains("deletionPolicy to")

@@ -77,7 +77,9 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                                         : "if the tenant was retained, restore Secret %2$s-ca from a backup, which has a copy. Otherwise ")
                                 + "restore the annotation from a backup of the object, with hcp.io/assigned if it has that. Without a backup, set it to {\"renderRevision\":%1$d}; if there are"
                                 + " Secrets %2$s-encryption-*, list these keys, newest first, and the encrypted resources, as in"
-                                + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}")
+                                + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}."
+                                + " Before that, check that spec.dataStore names the datastore with the data, in moveFrom if that is set,"
+                                + " because you cannot correct it afterwards")
                         .formatted(revision, name()));
     }
 
