@@ -173,4 +173,12 @@ class FoundInterruptionsTest {
                                 "1507802813,ONE_MEMBER,RETAIN,KUBECTL_DELETE_TENANT:5665:20000,OLDER_COPY:3596:0,CHANGE_FEATURE:8344:60000,ENTER_MANAGED_ETCD:5289:100000,ENTER_MANAGED_ETCD:2159:3000,DELETE_BY_PLAN:6660:60000,KUBECTL_INVALID_EDIT:9320:0,MOVE:7727:0"))
                 .containsSubsequence("remedy: name datastore DedicatedEtcd", "remedy: restore the annotation");
     }
+
+    @Test
+    void volumes_twoAreLostWhileTheMembersHaveNoStatefulSet_recoversFromTheLastOne() {
+        assertThat(
+                        run(
+                                "147525975,THREE_MEMBERS,DELETE,ROTATE:8349:20000,KUBECTL_DELETE_OBJECT:56:3000,LOSE_VOLUME:8273:8000,LOSE_VOLUME:3161:60000"))
+                .contains("remedy: recover from a member");
+    }
 }

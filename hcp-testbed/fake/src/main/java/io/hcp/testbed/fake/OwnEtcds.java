@@ -17,6 +17,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Simulates the tenants' dedicated etcd clusters, by interpreting the arguments of the etcd pods. Callers must
@@ -71,18 +72,23 @@ final class OwnEtcds {
         return Optional.ofNullable(latest.get(service));
     }
 
+    /** Returns the Services with a running member. A Service occurs once for each such member. */
+    Stream<String> services() {
+        return pods.keySet().stream().map(OwnEtcds::service);
+    }
+
     /**
      * Starts the etcd members whose pods are in {@code up}, and stops the other members of the StatefulSet.
      *
-     * @param set the members' StatefulSet
+     * @param set the name of the members' StatefulSet and Service
      * @param claims the UID of each member's PersistentVolumeClaim, by pod name
      */
-    void settle(ClusterObject set, Collection<ClusterObject> up, Map<String, String> claims) {
+    void settle(String set, Collection<ClusterObject> up, Map<String, String> claims) {
         Map<String, String> desired = up.stream()
                 .collect(Collectors.toMap(
-                        pod -> host(set.name(), pod.name()), pod -> pod.uid().orElse("")));
+                        pod -> host(set, pod.name()), pod -> pod.uid().orElse("")));
         pods.entrySet().stream()
-                .filter(pod -> service(pod.getKey()).equals(set.name()))
+                .filter(pod -> service(pod.getKey()).equals(set))
                 .filter(pod -> !pod.getValue().equals(desired.get(pod.getKey())))
                 .map(Map.Entry::getKey)
                 .toList()
@@ -91,7 +97,7 @@ final class OwnEtcds {
                     pods.remove(host);
                 });
         for (ClusterObject pod : up) {
-            String host = host(set.name(), pod.name());
+            String host = host(set, pod.name());
             String claim = claims.getOrDefault(pod.name(), "");
             if (!pods.containsKey(host) && isMember(pod) && start(host, pod, claim)) {
                 pods.put(host, pod.uid().orElse(""));
@@ -99,16 +105,16 @@ final class OwnEtcds {
         }
         claims.keySet().stream()
                 .sorted()
-                .flatMap(member -> volumes.at(host(set.name(), member)).stream())
+                .flatMap(member -> volumes.at(host(set, member)).stream())
                 .findFirst()
-                .ifPresent(etcd -> latest.put(set.name(), etcd));
+                .ifPresent(etcd -> latest.put(set, etcd));
     }
 
     /**
      * Returns whether a pod runs etcd. The check is needed because tests also create StatefulSets that run other
      * software.
      */
-    private static boolean isMember(ClusterObject pod) {
+    static boolean isMember(ClusterObject pod) {
         return pod.object("spec").toString().contains(CLUSTER);
     }
 

@@ -74,6 +74,7 @@ final class UnderControllers {
         workloads(Kind.DEPLOYMENT).forEach(this::deployment);
         reportOrphans();
         workloads(Kind.STATEFUL_SET).forEach(statefulSets::settle);
+        statefulSets.settleOrphans(workloads(Kind.STATEFUL_SET));
         world.volumes().settle();
         budgets.settle();
         settledAt = world.entries().changes() == before ? before : -1;

@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Simulates the StatefulSet controller, for the pod management policy {@code Parallel} and the update strategy
@@ -149,16 +152,11 @@ final class UnderStatefulSets {
     private void writeStatus(ClusterObject set, int desired, String hash) {
         List<ClusterObject> members = pods.of(set);
         bindClaims(members);
-        world.ownEtcds().settle(set, members.stream().filter(pods::isUp).toList(), claims(set, desired));
+        long ready = runMembers(set.name(), members, desired);
         Map<String, Object> status = new LinkedHashMap<>();
         status.put("observedGeneration", set.number("metadata", "generation"));
         status.put("replicas", (long) members.size());
-        status.put(
-                "readyReplicas",
-                members.stream()
-                        .filter(pod -> pods.writeReadiness(
-                                pod, pods.isUp(pod) && world.ownEtcds().serves(set.name(), pod)))
-                        .count());
+        status.put("readyReplicas", ready);
         status.put(
                 "updatedReplicas",
                 members.stream()
@@ -170,11 +168,42 @@ final class UnderStatefulSets {
         world.entries().writeStatus(set, status);
     }
 
+    /** Starts and stops the etcd members, and writes the status of their pods. Returns how many pods are ready. */
+    private long runMembers(String set, List<ClusterObject> members, int desired) {
+        world.ownEtcds().settle(set, members.stream().filter(pods::isUp).toList(), claims(set, desired));
+        return members.stream()
+                .filter(pod -> pods.writeReadiness(
+                        pod, pods.isUp(pod) && world.ownEtcds().serves(set, pod)))
+                .count();
+    }
+
+    /** An etcd member without a StatefulSet also ends with its pod, and is ready only with a quorum. */
+    void settleOrphans(List<ClusterObject> sets) {
+        Set<String> unmanaged = Stream.concat(
+                        world.ownEtcds().services(),
+                        world.entries().pods().orphans().stream()
+                                .filter(OwnEtcds::isMember)
+                                .map(UnderStatefulSets::setOf))
+                .collect(Collectors.toCollection(TreeSet::new));
+        sets.forEach(set -> unmanaged.remove(set.name()));
+        for (String set : unmanaged) {
+            List<ClusterObject> members = world.entries().all(Kind.POD).stream()
+                    .filter(pod -> setOf(pod).equals(set) && OwnEtcds.isMember(pod))
+                    .toList();
+            int count = members.stream().mapToInt(pod -> ordinal(pod) + 1).max().orElse(0);
+            long unused = runMembers(set, members, count);
+        }
+    }
+
+    private static String setOf(ClusterObject pod) {
+        return pod.name().replaceFirst("-\\d+$", "");
+    }
+
     /** Returns the UID of each etcd member's PersistentVolumeClaim, by pod name. */
-    private Map<String, String> claims(ClusterObject set, int members) {
+    private Map<String, String> claims(String set, int members) {
         Map<String, String> claims = new LinkedHashMap<>();
         for (int i = 0; i < members; i++) {
-            String name = set.name() + "-" + i;
+            String name = set + "-" + i;
             claim(DATA_CLAIM + name)
                     .ifPresent(claim -> claims.put(name, claim.uid().orElse("")));
         }
