@@ -181,4 +181,12 @@ class FoundInterruptionsTest {
                                 "147525975,THREE_MEMBERS,DELETE,ROTATE:8349:20000,KUBECTL_DELETE_OBJECT:56:3000,LOSE_VOLUME:8273:8000,LOSE_VOLUME:3161:60000"))
                 .contains("remedy: recover from a member");
     }
+
+    @Test
+    void adoption_caIsDeletedDuringAnInterruptedHandBack_asksToRestoreIt() {
+        assertThat(
+                        run(
+                                "-359265623,ADOPTED,RETAIN,DELETE:9307:0,KUBECTL_APPLY:3610:300,KUBECTL_DELETE_OBJECT:2360:1000"))
+                .contains("remedy: restore Secrets");
+    }
 }
