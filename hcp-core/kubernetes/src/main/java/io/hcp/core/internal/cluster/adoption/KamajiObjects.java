@@ -100,7 +100,10 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
                 .orElseThrow(() -> new HcpException(
                         ErrorKind.BLOCKED,
                         "Kamaji's tenant \"%s\" has no %s %s".formatted(name, kind, object),
-                        "let Kamaji reconcile the tenant until it is Ready"));
+                        kind.equals(Kind.SECRET)
+                                ? "restore the Secret from a backup, because Kamaji would create a new key, which locks out clients."
+                                        + " Only if the tenant has never been Ready, let Kamaji reconcile it"
+                                : "let Kamaji reconcile the tenant until it is Ready"));
     }
 
     /** Returns why the tenant cannot be adopted. */
