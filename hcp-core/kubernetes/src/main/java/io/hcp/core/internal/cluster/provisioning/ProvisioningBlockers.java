@@ -72,14 +72,13 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                 ErrorKind.BLOCKED,
                 "the stored state of %s is lost: annotation %s of its TenantControlPlane is missing or damaged"
                         .formatted(tenant(), TenantResource.RECORD_ANNOTATION),
-                ((observed().hasAuthorities()
+                ("first check that spec.dataStore.name, or moveFrom during a move, is the datastore that has the data: you cannot correct that later. Then "
+                                + (observed().hasAuthorities()
                                         ? ""
-                                        : "if the tenant was retained, restore Secret %2$s-ca from a backup, which has a copy. Otherwise ")
+                                        : "restore Secret %2$s-ca from a backup if the tenant was retained, because it has a copy. Otherwise ")
                                 + "restore the annotation from a backup of the object, with hcp.io/assigned if it has that. Without a backup, set it to {\"renderRevision\":%1$d}; if there are"
                                 + " Secrets %2$s-encryption-*, list these keys, newest first, and the encrypted resources, as in"
-                                + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}."
-                                + " Before that, check that spec.dataStore names the datastore with the data, in moveFrom if that is set,"
-                                + " because you cannot correct it afterwards")
+                                + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}")
                         .formatted(revision, name()));
     }
 
