@@ -2,7 +2,6 @@ package io.hcp.core.internal.cluster.deletion;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
-import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.Obstacle;
 import io.hcp.api.plan.PlanKind;
@@ -53,8 +52,33 @@ public record DeletionPlanner(
                 observed,
                 stored.resource()
                         .map(tenant -> DataLocation.of(tenant.object()).copies())
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                whyRetainedDataStays(stored, observed));
     }
+
+    /**
+     * Returns why a new custom resource cannot apply its deletion policy to the data that an earlier deletion retained.
+     * That data then stays, with its CAs and keys.
+     */
+    private static Optional<String> whyRetainedDataStays(StoredTenant stored, ObservedClusterTenant observed) {
+        if (observed.retained().isEmpty() || observed.record().isEmpty() || observed.retainsData()) {
+            return Optional.empty();
+        }
+        TenantRecord record = observed.record().get();
+        Optional<String> elsewhere = stored.retained()
+                .map(before -> Stores.of(before.spec()))
+                .filter(location -> !location.equals(Stores.of(record.spec())));
+        if (elsewhere.isPresent()) {
+            return Optional.of("the retained data is in %s, which the spec does not name"
+                    .formatted(Stores.describe(elsewhere.get())));
+        }
+        return record.leavesSnapshot()
+                        && !observed.leavesSnapshot()
+                        && stored.retained().isEmpty()
+                ? Optional.of("no final snapshot can be taken, because the record of the retained data is lost")
+                : Optional.empty();
+    }
+
     /**
      * Observes the tenant for a deletion. The usual checks for damaged or missing objects are skipped, because damage
      * must not block a deletion.
@@ -62,9 +86,8 @@ public record DeletionPlanner(
     public ObservedClusterTenant observe(StoredTenant stored) {
         boolean hasServed = stored.served() == Served.YES
                 && stored.resource().filter(TenantResource::isWhole).isPresent();
-        Optional<TenantRecord> record = stored.recordToDelete().map(found -> keepingDataElsewhere(found, stored));
         return new ObservedClusterTenant(
-                record,
+                stored.recordToDelete(),
                 true,
                 false,
                 stored.retainedIdWithMarker(),
@@ -79,36 +102,25 @@ public record DeletionPlanner(
                 false,
                 Map.of(),
                 TenantContent.WELL,
-                record.flatMap(found -> stores.tenants().toLeave(found, hasServed)),
+                stored.recordToDelete().flatMap(record -> stores.tenants().toLeave(record, hasServed)),
                 false,
                 Map.of(),
                 stored.served(),
                 NodeRepairs.NONE);
     }
-
-    /**
-     * A new custom resource that names the wrong datastore can neither save nor delete the retained data. Its deletion
-     * must then keep the CAs and keys that this data needs.
-     */
-    private static TenantRecord keepingDataElsewhere(TenantRecord record, StoredTenant stored) {
-        boolean isElsewhere = stored.retainedId().isPresent()
-                && stored.retained()
-                        .filter(before -> !Stores.of(before.spec()).equals(Stores.of(record.spec())))
-                        .isPresent();
-        return isElsewhere
-                ? record.withSpec(record.spec().withLifecycle(life -> life.deletionPolicy(DeletionPolicy.RETAIN)))
-                : record;
-    }
-
     /** Plans the deletion of a tenant that has already been observed. Makes no API calls. */
     public StepPlan<ClusterStep> plan(TenantControlPlane spec, ObservedClusterTenant observed) {
-        return plan(spec, observed, List.of());
+        return plan(spec, observed, List.of(), Optional.empty());
     }
 
-    private StepPlan<ClusterStep> plan(TenantControlPlane spec, ObservedClusterTenant observed, List<String> copies) {
+    private StepPlan<ClusterStep> plan(
+            TenantControlPlane spec,
+            ObservedClusterTenant observed,
+            List<String> copies,
+            Optional<String> whyDataStays) {
         ClusterPlanBuilder plan = new ClusterPlanBuilder(spec, Optional.empty(), observed);
-        boolean takesSnapshot = observed.leavesSnapshot();
-        boolean retains = observed.retainsData();
+        boolean takesSnapshot = observed.leavesSnapshot() && whyDataStays.isEmpty();
+        boolean retains = observed.retainsData() || whyDataStays.isPresent();
         // With a final snapshot, stop the pods even if their workloads are gone. Pods may outlive their Deployment and
         // keep writing. And the snapshot step restarts a missing etcd, which must then be stopped too.
         boolean stopsReplicas = takesSnapshot || observed.hasAny(Kind.DEPLOYMENT);
@@ -132,21 +144,23 @@ public record DeletionPlanner(
             plan.add(steps.exclude(), leaving);
             plan.add(
                     steps.retain(),
-                    observed.retained().map(id -> "under tenant id " + id).orElseGet(plan.reasons()::toRetain));
+                    whyDataStays
+                            .or(() -> observed.retained().map(id -> "under tenant id " + id))
+                            .orElseGet(plan.reasons()::toRetain));
         } else {
             plan.add(steps.wipe(), leaving);
             plan.add(steps.remove().losing(Irreversible.WHOLE_TENANT), "Services, Secrets, volumes");
         }
-        return plan.build(PlanKind.DELETE, blockers(plan));
+        return plan.build(PlanKind.DELETE, blockers(plan, retains, takesSnapshot));
     }
 
-    private static List<Obstacle> blockers(ClusterPlanBuilder plan) {
+    private static List<Obstacle> blockers(ClusterPlanBuilder plan, boolean retains, boolean takesSnapshot) {
         ObservedClusterTenant observed = plan.observed();
         String tenant = "tenant \"" + plan.spec().name() + "\"";
         return Blockers.list(
                 Blockers.newerRules(observed.record()),
                 Blockers.when(
-                        observed.retainsData()
+                        retains
                                 && plan.spec().tenantId().isEmpty()
                                 && observed.retained().isEmpty(),
                         ErrorKind.BLOCKED,
@@ -156,12 +170,12 @@ public record DeletionPlanner(
                 // The library rejects a spec with policy Snapshot and no recipient, but a user can store one with
                 // kubectl.
                 Blockers.when(
-                        observed.leavesSnapshot()
+                        takesSnapshot
                                 && plan.spec().lifecycle().snapshotRecipient().isEmpty(),
                         ErrorKind.BLOCKED,
                         tenant + " requires a final snapshot, but has no recipient to encrypt it for",
                         "set spec.lifecycle.snapshotRecipient, or set deletionPolicy to Retain"),
-                observed.retainsData() ? EtcdPlanner.deletedClaims(plan) : Optional.empty());
+                retains ? EtcdPlanner.deletedClaims(plan) : Optional.empty());
     }
     /**
      * Checks a tenant whose custom resource is gone, and throws unless it still has objects that should be deleted.

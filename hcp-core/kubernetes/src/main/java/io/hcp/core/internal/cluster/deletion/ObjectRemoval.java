@@ -108,6 +108,10 @@ public record ObjectRemoval(
         }
         deleteReplaceable(lease);
         boolean hasData = record.spec().dataStore().name().isPresent()
+                || secrets.clusterAuthority()
+                        .flatMap(TenantResource::retained)
+                        .flatMap(earlier -> earlier.spec().dataStore().name())
+                        .isPresent()
                 || !workloads.claims().isEmpty();
         cache.releaseTenant(lease);
         return hasData
@@ -127,9 +131,10 @@ public record ObjectRemoval(
      * data. The annotations of an earlier deletion are not overwritten if the current spec was never applied.
      */
     private String recordRetention(Lease lease, ClusterObject caSecret, TenantRecord record) {
-        Optional<String> annotation = resource.read().flatMap(TenantResource::recordAnnotationText);
+        Optional<TenantResource> present = resource.read();
+        Optional<String> annotation = present.flatMap(TenantResource::recordAnnotationText);
         Optional<String> earlier = RetentionMarker.tenantId(cache.secrets());
-        if (annotation.isEmpty() && earlier.isPresent()) {
+        if (present.flatMap(TenantResource::recordAnnotation).isEmpty() && earlier.isPresent()) {
             return earlier.get();
         }
         objects.replace(
