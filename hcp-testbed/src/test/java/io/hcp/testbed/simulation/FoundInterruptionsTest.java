@@ -189,4 +189,12 @@ class FoundInterruptionsTest {
                                 "-359265623,ADOPTED,RETAIN,DELETE:9307:0,KUBECTL_APPLY:3610:300,KUBECTL_DELETE_OBJECT:2360:1000"))
                 .contains("remedy: restore Secrets");
     }
+
+    @Test
+    void olderSecrets_restoredAfterALongCallOfAnotherProcess_areNoticedSoon() {
+        assertThat(
+                        run(
+                                "-1202183946,POSTGRESQL,DELETE,KUBECTL_SNAPSHOT:0:8000,SET_CLOCK:6625:0,CHANGE_FEATURE:2673:1000,ROTATE:1340:180000,KUBECTL_EDIT_OBJECT:6816:20000,RESTORE:2180:20000,OLDER_COPY:2113:20000"))
+                .contains("remedy: restore Secrets");
+    }
 }

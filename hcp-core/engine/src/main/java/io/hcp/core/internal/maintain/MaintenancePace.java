@@ -30,6 +30,9 @@ public record MaintenancePace(int workers, double perSecond, Duration every, Dur
      */
     private static final int SOON = 16;
 
+    /** No event reports that a lease was released, and changes of the tenant wait until the next attempt. */
+    private static final Duration LONGEST_HELD_PAUSE = Duration.ofSeconds(30);
+
     private static final int DOUBLINGS = 16;
 
     Duration spacing() {
@@ -48,18 +51,22 @@ public record MaintenancePace(int workers, double perSecond, Duration every, Dur
 
     /** Returns the delay after this many consecutive failures: exponential backoff with jitter. */
     Duration again(int times, RandomGenerator random) {
+        return backoff(times, LONGEST_PAUSE, random);
+    }
+
+    private static Duration backoff(int times, Duration longest, RandomGenerator random) {
         Duration whole = FIRST_PAUSE.multipliedBy(1L << Math.min(times - 1, DOUBLINGS));
-        Duration bounded = whole.compareTo(LONGEST_PAUSE) < 0 ? whole : LONGEST_PAUSE;
+        Duration bounded = whole.compareTo(longest) < 0 ? whole : longest;
         return part(bounded, 0.5 + random.nextDouble() / 2);
     }
 
     /**
      * Returns the retry delay after this many attempts have found the tenant's lease held by another operation. The
      * first retries are quick, because the holder may be dead and its lease would then expire soon. Later retries back
-     * off exponentially.
+     * off exponentially, up to 30 s.
      */
     Duration held(int times, RandomGenerator random) {
-        return again(Math.min(times, Math.max(2, times - SOON)), random);
+        return backoff(Math.min(times, Math.max(2, times - SOON)), LONGEST_HELD_PAUSE, random);
     }
 
     private static Duration part(Duration whole, double share) {

@@ -44,12 +44,12 @@ class MaintenancePaceTest {
 
     /** The lease of a dead holder expires within 20 s. A live holder that keeps it longer is polled with backoff. */
     @Test
-    void held_isTriedSoonFor20SecondsAndThenLessAndLessOften() {
+    void held_isTriedSoonFor20SecondsAndThenAtLeastEvery30Seconds() {
         for (int times = 1; times <= 16; times++) {
             int tries = times;
             assertThat(draw(() -> PACE.held(tries, random))).allMatch(one -> one.toMillis() <= 2_000);
         }
-        assertThat(draw(() -> PACE.held(40, random))).allMatch(one -> one.toSeconds() >= 150);
+        assertThat(draw(() -> PACE.held(40, random))).allMatch(one -> one.toSeconds() >= 15 && one.toSeconds() <= 30);
     }
 
     @Test
