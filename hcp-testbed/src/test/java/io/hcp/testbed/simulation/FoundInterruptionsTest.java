@@ -197,4 +197,12 @@ class FoundInterruptionsTest {
                                 "-1202183946,POSTGRESQL,DELETE,KUBECTL_SNAPSHOT:0:8000,SET_CLOCK:6625:0,CHANGE_FEATURE:2673:1000,ROTATE:1340:180000,KUBECTL_EDIT_OBJECT:6816:20000,RESTORE:2180:20000,OLDER_COPY:2113:20000"))
                 .contains("remedy: restore Secrets");
     }
+
+    @Test
+    void restore_twoOfItsNewVolumesAreLost_completesWhenCalledAgain() {
+        assertThat(
+                        run(
+                                "-264935764,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,RESTORE:4688:3000,APPLY:6363:3000,LOSE_VOLUME:1819:3000,LOSE_VOLUME:4551:300"))
+                .contains("remedy: restore a snapshot");
+    }
 }

@@ -95,7 +95,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             administrator.adoptVolumes(tenant);
             return Optional.of("register the claims");
         }
-        Optional<String> intact = claimWithData().filter(any -> model.readyMembers() == 0);
+        // An unfinished restore replaces all volumes, so the user completes it instead of recovering from one.
+        Optional<String> intact =
+                claimWithData().filter(any -> model.readyMembers() == 0 && !problem.contains("calling restore again"));
         if (survivor.find() && model.mayHaveLostData() && !tenant.isDeleting() && intact.isPresent()) {
             String claim = Optional.ofNullable(survivor.group(1))
                     .filter(named -> hasData(named) || !problem.contains("If its own volume is empty"))
