@@ -138,6 +138,7 @@ public record Adopter(
      * Kamaji was.
      */
     ClusterPlan toResume(PlanKind kind, TenantControlPlane submitted, OpenAdoption open) {
+        Blockers.requireNone(Blockers.list(open.lostCa(kamaji)));
         Optional<KamajiTenant> running = open.hasTaken() ? open.saved() : Optional.of(kamaji.read());
         TenantControlPlane spec = resolve(submitted, open.found(), running);
         provisioner.references().require(spec, open.found());

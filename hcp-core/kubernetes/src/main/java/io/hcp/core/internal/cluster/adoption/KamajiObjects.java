@@ -101,8 +101,8 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
                         ErrorKind.BLOCKED,
                         "Kamaji's tenant \"%s\" has no %s %s".formatted(name, kind, object),
                         kind.equals(Kind.SECRET)
-                                ? "restore the Secret from a backup, because Kamaji would create a new key, which locks out clients."
-                                        + " Only if the tenant has never been Ready, let Kamaji reconcile it"
+                                ? "restore the Secret from a backup, because Kamaji would replace it with a new key."
+                                        + " If the tenant has never been Ready, let Kamaji reconcile it instead"
                                 : "let Kamaji reconcile the tenant until it is Ready"));
     }
 

@@ -75,7 +75,7 @@ public record ProvisioningBlockers(ClusterPlanBuilder plan) {
                 ("first check that spec.dataStore.name, or moveFrom during a move, is the datastore that has the data: you cannot correct that later. Then "
                                 + (observed().hasAuthorities()
                                         ? ""
-                                        : "restore Secret %2$s-ca from a backup if the tenant was retained, because it has a copy. Otherwise ")
+                                        : "restore Secret %2$s-ca from a backup if the tenant was retained, because that Secret has a copy of the annotation. Otherwise ")
                                 + "restore the annotation from a backup of the object, with hcp.io/assigned if it has that. Without a backup, set it to {\"renderRevision\":%1$d}; if there are"
                                 + " Secrets %2$s-encryption-*, list these keys, newest first, and the encrypted resources, as in"
                                 + " {\"renderRevision\":%1$d,\"encryptionKeys\":[\"secretbox-1\"],\"encryptedResources\":[\"secrets\"]}")
