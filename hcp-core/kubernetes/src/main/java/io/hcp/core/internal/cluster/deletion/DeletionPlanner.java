@@ -72,10 +72,16 @@ public record DeletionPlanner(
             return Optional.of("the retained data is in %s, which the spec does not name"
                     .formatted(Stores.describe(elsewhere.get())));
         }
-        return record.leavesSnapshot()
-                        && !observed.leavesSnapshot()
-                        && stored.retained().isEmpty()
-                ? Optional.of("no final snapshot can be taken, because the record of the retained data is lost")
+        if (observed.served() == Served.NO) {
+            return Optional.empty();
+        }
+        if (record.leavesSnapshot() && !observed.leavesSnapshot()) {
+            return Optional.of("no final snapshot can be taken, because the retained data or its record is missing");
+        }
+        return stored.retained().isEmpty()
+                        && observed.store().isEmpty()
+                        && observed.volumes().isEmpty()
+                ? Optional.of("the retained data cannot be found, because its record is lost")
                 : Optional.empty();
     }
 

@@ -134,7 +134,10 @@ public record ObjectRemoval(
         Optional<TenantResource> present = resource.read();
         Optional<String> annotation = present.flatMap(TenantResource::recordAnnotationText);
         Optional<String> earlier = RetentionMarker.tenantId(cache.secrets());
-        if (present.flatMap(TenantResource::recordAnnotation).isEmpty() && earlier.isPresent()) {
+        boolean wouldDamageRecord =
+                present.flatMap(TenantResource::recordAnnotation).isEmpty()
+                        && caSecret.annotation(TenantResource.RETAINED_ID).isPresent();
+        if ((annotation.isEmpty() || wouldDamageRecord) && earlier.isPresent()) {
             return earlier.get();
         }
         objects.replace(

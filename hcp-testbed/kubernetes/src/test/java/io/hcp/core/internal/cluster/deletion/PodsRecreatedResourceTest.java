@@ -58,11 +58,18 @@ class PodsRecreatedResourceTest {
 
     @Test
     void delete_finalSnapshotButTheCaSecretIsOlder_keepsDataAndCa() {
-        world.destroy(CA);
-        world.applyAsOther(olderCa.with(null, "metadata", "uid").with(null, "metadata", "resourceVersion"));
+        restoreOlderCa();
         recreate(withPolicy(DeletionPolicy.SNAPSHOT));
 
         assertDeletionKeepsData("no final snapshot can be taken");
+    }
+
+    @Test
+    void delete_caSecretIsOlderAndTheSpecNamesAnotherDatastore_keepsDataAndCa() {
+        restoreOlderCa();
+        recreate(Stores.at(withPolicy(DeletionPolicy.DELETE), DataStoreProfile.DEDICATED_ETCD));
+
+        assertDeletionKeepsData("the retained data cannot be found");
     }
 
     @Test
@@ -82,6 +89,11 @@ class PodsRecreatedResourceTest {
                 lifecycle.snapshotRecipient(SnapshotKey.generate().recipient());
             }
         });
+    }
+
+    private void restoreOlderCa() {
+        world.destroy(CA);
+        world.applyAsOther(olderCa.with(null, "metadata", "uid").with(null, "metadata", "resourceVersion"));
     }
 
     private void recreate(TenantControlPlane spec) {
