@@ -1,10 +1,12 @@
 ---
-outcome: "PASSED"
-commit: "2842fa9e"
-inputs: "e91be25667d64c41"
-date: "2027-01-03"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 1502
-figures:
-- "996 random histories ran in 25 minutes, and violated 0 invariants"
-problems: []
+outcome: "FAILED"
+commit: "5e9322d0"
+inputs: "4f9a86f7908e6a80"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 3601
+figures: []
+problems:
+- "Failed: `histories_random_keepTheInvariants`: StatefulSet.apps \"acme-etcd\" is\
+  \ invalid: spec: Forbidden: updates to statefulset spec for fields other than [minReadySeconds,\
+  \ ordinals, persistentVolumeClaimRetentionPolicy, replicas, revisionHistoryL..."
