@@ -17,7 +17,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,10 +157,7 @@ final class Scheduler implements AutoCloseable {
         if (thrown != null) {
             throw thrown instanceof Violation violation
                     ? violation
-                    : new Violation(
-                            "a thread ended with an exception",
-                            thrown + " at "
-                                    + Stream.of(thrown.getStackTrace()).limit(6).toList());
+                    : Violation.of("a thread ended with an exception", thrown);
         }
     }
 

@@ -89,6 +89,8 @@ public final class Simulation {
             return new Result(history, story, trace, Optional.empty());
         } catch (Violation violation) {
             return new Result(history, story, trace, Optional.of(violation));
+        } catch (RuntimeException e) {
+            return new Result(history, story, trace, Optional.of(Violation.of("the simulation itself failed", e)));
         } finally {
             started.forEach(SimulatedProcess::kill);
             scheduler.close();
