@@ -201,4 +201,10 @@ class FoundOlderObjectsTest {
         assertThat(result.violation()).isEmpty();
         assertThat(result.story()).anyMatch(line -> line.contains("KUBECTL_INVALID_EDIT"));
     }
+
+    @Test
+    void olderStatefulSet_replacesTheOneThatADeletionStarted_isRecreated() {
+        assertThat(run("1,ONE_MEMBER,SNAPSHOT,KUBECTL_DELETE_TENANT:3:3000,OLDER_OBJECT:36:0"))
+                .contains("Foreground", "StatefulSet acme-etcd from backup 0");
+    }
 }

@@ -200,10 +200,16 @@ final class ObjectBackups {
                         .orElse("");
     }
 
+    /** The claim templates of a StatefulSet are immutable, and those of an etcd that a deletion restarted differ. */
+    private static boolean canBeUpdated(ClusterObject present, ClusterObject copy) {
+        return !present.isDeleting()
+                && present.objects("spec", "volumeClaimTemplates").equals(copy.objects("spec", "volumeClaimTemplates"));
+    }
+
     private void put(ClusterObject copy, Method method) {
         Optional<ClusterObject> present = Optional.ofNullable(world.objects().get(copy.id()));
         if (method == Method.UPDATE
-                && present.filter(found -> !found.isDeleting()).isPresent()) {
+                && present.filter(found -> canBeUpdated(found, copy)).isPresent()) {
             administrator.overwrite(present.orElseThrow(), copy);
             return;
         }
