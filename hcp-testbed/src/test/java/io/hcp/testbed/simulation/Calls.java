@@ -186,6 +186,10 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
                 + "re-encrypt";
     }
 
+    String revoke(SimulatedProcess process) {
+        return call(process, hcp -> hcp.rotations().start(NAME, Rotation.revoking())) + "revoke the keys";
+    }
+
     String resumeRotation(SimulatedProcess process) {
         return call(process, hcp -> hcp.rotations().resume(NAME)) + "resume the rotation";
     }

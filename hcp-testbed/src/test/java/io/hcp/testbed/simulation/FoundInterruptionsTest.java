@@ -205,4 +205,12 @@ class FoundInterruptionsTest {
                                 "-264935764,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,RESTORE:4688:3000,APPLY:6363:3000,LOSE_VOLUME:1819:3000,LOSE_VOLUME:4551:300"))
                 .contains("remedy: restore a snapshot");
     }
+
+    @Test
+    void revocation_resourceIsRecreatedDuringASecondRequest_completes() {
+        assertThat(
+                        run(
+                                "-1544018852,PASSWORDS,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,CHANGE_FEATURE:398:300,ROTATE:5946:300,ROTATE:7470:1000,RESTART_CONTAINER:8022:1000,TENANT_FROM_BACKUP:5247:300"))
+                .contains("ROTATE revoking", "TENANT_FROM_BACKUP");
+    }
 }

@@ -146,6 +146,9 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
         if (problem.contains("waits to be resumed")) {
             return Optional.of(actions.calls().resumeRotation(process));
         }
+        if (problem.contains("start the rotation again") && Simulation.isReady(tenant)) {
+            return Optional.of(actions.calls().revoke(process));
+        }
         if (problem.contains("rotate key EncryptionKeys") && Simulation.isReady(tenant)) {
             return Optional.of(actions.calls().reEncrypt(process));
         }

@@ -114,7 +114,7 @@ public record ClusterRotation(
             if (!last.equals(Optional.of(state))) {
                 try (Lease lease = cluster.acquire(reader.names().generations())) {
                     store.write(lease, secrets, state, Map.of());
-                    store.removeIfOrphaned(lease, tenant);
+                    store.removeIfOrphaned(lease, tenant, secrets);
                 }
             }
             return new Effect(state.number(), false, false);

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.rotation;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.hcp.api.Condition;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.RotationStage;
@@ -92,21 +93,35 @@ public record RotationStore(
         return state;
     }
     /**
-     * Deletes the Secret with the rotation state if the tenant is gone or being deleted. A rotation request may create
-     * this Secret after the deletion has removed the other Secrets. A later tenant with the same name would then
-     * inherit the Secret.
+     * Undoes the creation of the Secret with the rotation state if the tenant was deleted meanwhile. The deletion may
+     * have missed this Secret, and a later tenant with the same name would inherit it. A custom resource that was only
+     * recreated, for example from a backup, still has the same keys, so its rotation stays.
+     *
+     * @param before the Secrets as they were before the write
+     * @throws HcpException with kind {@code CONFLICT} if the Secret was deleted
      */
-    void removeIfOrphaned(Lease lease, TenantResource tenant) {
-        if (resource.read()
-                .filter(now -> now.object().uid().equals(tenant.object().uid())
-                        && !now.object().isDeleting())
-                .isEmpty()) {
-            TenantSecrets secrets = cache.readSecrets();
+    void removeIfOrphaned(Lease lease, TenantResource tenant, TenantSecrets before) {
+        if (before.secrets().containsKey(names.generations())) {
+            return;
+        }
+        Optional<ClusterObject> now = resource.read().map(TenantResource::object);
+        boolean isDeleting = now.filter(ClusterObject::isDeleting).isPresent();
+        if (!isDeleting
+                && now.flatMap(ClusterObject::uid).equals(tenant.object().uid())) {
+            return;
+        }
+        TenantSecrets secrets = cache.readSecrets();
+        if (!secrets.isRotated() && (isDeleting || !clusterCa(secrets).equals(clusterCa(before)))) {
             Optional.ofNullable(secrets.secrets().get(names.generations()))
-                    .filter(any -> !secrets.isRotated())
                     .ifPresent(secret -> objects.delete(lease, secret));
+            throw changedMeanwhile();
         }
     }
+
+    private static Optional<String> clusterCa(TenantSecrets secrets) {
+        return secrets.clusterAuthority().flatMap(secret -> secret.text("data", "tls.crt"));
+    }
+
     /**
      * Annotates the Secret of the original cluster CA with the rotation's number, to show that the keys have been
      * rotated.
@@ -123,7 +138,26 @@ public record RotationStore(
     }
     /** Copies the cached rotation state to the annotations and the status of the custom resource. */
     public void publish(Lease lease) {
-        resource.known().flatMap(any -> RotationText.of(cache.secrets())).ifPresent(state -> publish(lease, state));
+        if (resource.known().isPresent()) {
+            RotationText.of(cache.secrets()).ifPresentOrElse(state -> publish(lease, state), () -> reportLoss(lease));
+        }
+    }
+
+    /** Until a rotation has changed a key, nothing else shows that its Secret is gone. */
+    private void reportLoss(Lease lease) {
+        boolean wasRequested = resource.condition(Condition.KEYS_ROTATED)
+                .filter(condition -> condition.reason().equals(RotationStage.REQUESTED.toString()))
+                .isPresent();
+        if (wasRequested && !cache.readSecrets().secrets().containsKey(names.generations())) {
+            status.setCondition(
+                    lease,
+                    new Condition(
+                            Condition.KEYS_ROTATED,
+                            Condition.Status.FALSE,
+                            "RequestLost",
+                            "the requested rotation does not run, because Secret %s was deleted. Remedy: start the rotation again"
+                                    .formatted(names.generations())));
+        }
     }
 
     private void publish(Lease lease, RotationState state) {
