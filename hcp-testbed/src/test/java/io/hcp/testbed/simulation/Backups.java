@@ -25,6 +25,9 @@ final class Backups {
     /** The latest state of the Secrets with CAs and keys that were deleted or replaced, by object id. */
     private final Map<String, ClusterObject> latest = new TreeMap<>();
 
+    /** The older copies that were restored. Unlike the backups, they are remembered after a deletion has begun. */
+    private final List<ClusterObject> restoredCopies = new ArrayList<>();
+
     private int deletions;
     private List<Object> lastState = List.of();
 
@@ -85,8 +88,7 @@ final class Backups {
     }
 
     private boolean isOlderCopy(ClusterObject secret) {
-        return moments.stream()
-                .flatMap(List::stream)
+        return restoredCopies.stream()
                 .anyMatch(old -> old.id().equals(secret.id())
                         && !old.uid().equals(secret.uid())
                         && old.object("data").equals(secret.object("data")));
@@ -126,6 +128,7 @@ final class Backups {
             return Actions.NOTHING;
         }
         copies.forEach(copy -> replace(copy, withStatus));
+        restoredCopies.addAll(copies);
         model.olderCopyRestored();
         return "%s from backup %d%s"
                 .formatted(copies.size() == 1 ? copies.get(0).id() : scope, moment, withStatus ? " with status" : "");

@@ -207,4 +207,12 @@ class FoundOlderObjectsTest {
         assertThat(run("1,ONE_MEMBER,SNAPSHOT,KUBECTL_DELETE_TENANT:3:3000,OLDER_OBJECT:36:0"))
                 .contains("Foreground", "StatefulSet acme-etcd from backup 0");
     }
+
+    @Test
+    void finalSnapshot_failedBecauseOfOlderKeys_endsAfterTheSecretIsRestored() {
+        assertThat(
+                        run(
+                                "355608768,POSTGRESQL,DELETE,ROTATE:8069:180000,OLDER_COPY:3919:0,KUBECTL_DELETE_TENANT:5563:0,KUBECTL_APPLY:7406:300"))
+                .contains("remedy: restore Secrets");
+    }
 }
