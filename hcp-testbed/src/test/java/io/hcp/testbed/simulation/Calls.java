@@ -186,8 +186,9 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
                 + "re-encrypt";
     }
 
-    String revoke(SimulatedProcess process) {
-        return call(process, hcp -> hcp.rotations().start(NAME, Rotation.revoking())) + "revoke the keys";
+    String rotateAgain(SimulatedProcess process) {
+        Rotation rotation = Rotation.builder().overlap(Duration.ZERO).build();
+        return call(process, hcp -> hcp.rotations().start(NAME, rotation)) + "start the rotation again";
     }
 
     String resumeRotation(SimulatedProcess process) {

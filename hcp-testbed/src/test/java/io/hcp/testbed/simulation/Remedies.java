@@ -147,7 +147,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             return Optional.of(actions.calls().resumeRotation(process));
         }
         if (problem.contains("start the rotation again") && Simulation.isReady(tenant)) {
-            return Optional.of(actions.calls().revoke(process));
+            return Optional.of(actions.calls().rotateAgain(process));
         }
         if (problem.contains("rotate key EncryptionKeys") && Simulation.isReady(tenant)) {
             return Optional.of(actions.calls().reEncrypt(process));

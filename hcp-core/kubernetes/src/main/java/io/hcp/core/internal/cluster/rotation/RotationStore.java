@@ -94,14 +94,14 @@ public record RotationStore(
     }
     /**
      * Undoes the creation of the Secret with the rotation state if the tenant was deleted meanwhile. The deletion may
-     * have missed this Secret, and a later tenant with the same name would inherit it. A custom resource that was only
-     * recreated, for example from a backup, still has the same keys, so its rotation stays.
+     * have missed this Secret, and a later tenant with the same name would inherit it. A tenant that was retained,
+     * or whose custom resource was recreated from a backup, still has the same keys, so its rotation stays.
      *
      * @param before the Secrets as they were before the write
-     * @throws HcpException with kind {@code CONFLICT} if the Secret was deleted
+     * @throws HcpException with kind {@code DELETING} if the Secret was deleted
      */
     void removeIfOrphaned(Lease lease, TenantResource tenant, TenantSecrets before) {
-        if (before.secrets().containsKey(names.generations())) {
+        if (!lacksState(before)) {
             return;
         }
         Optional<ClusterObject> now = resource.read().map(TenantResource::object);
@@ -114,7 +114,10 @@ public record RotationStore(
         if (!secrets.isRotated() && (isDeleting || !clusterCa(secrets).equals(clusterCa(before)))) {
             Optional.ofNullable(secrets.secrets().get(names.generations()))
                     .ifPresent(secret -> objects.delete(lease, secret));
-            throw changedMeanwhile();
+            throw new HcpException(
+                    ErrorKind.DELETING,
+                    "tenant \"" + names.tenant() + "\" was deleted while its key rotation was requested",
+                    "if a new tenant of that name needs a rotation, start it again");
         }
     }
 
@@ -145,19 +148,23 @@ public record RotationStore(
 
     /** Until a rotation has changed a key, nothing else shows that its Secret is gone. */
     private void reportLoss(Lease lease) {
-        boolean wasRequested = resource.condition(Condition.KEYS_ROTATED)
+        resource.condition(Condition.KEYS_ROTATED)
                 .filter(condition -> condition.reason().equals(RotationStage.REQUESTED.toString()))
-                .isPresent();
-        if (wasRequested && !cache.readSecrets().secrets().containsKey(names.generations())) {
-            status.setCondition(
-                    lease,
-                    new Condition(
-                            Condition.KEYS_ROTATED,
-                            Condition.Status.FALSE,
-                            "RequestLost",
-                            "the requested rotation does not run, because Secret %s was deleted. Remedy: start the rotation again"
-                                    .formatted(names.generations())));
-        }
+                .filter(any -> lacksState(cache.secrets()) && lacksState(cache.readSecrets()))
+                .ifPresent(requested -> status.setCondition(lease, lost(requested)));
+    }
+
+    private Condition lost(Condition requested) {
+        return new Condition(
+                Condition.KEYS_ROTATED,
+                Condition.Status.FALSE,
+                "RequestLost",
+                "%s will not run, because Secret %s was deleted. Remedy: start the rotation again"
+                        .formatted(requested.message().replaceFirst(" is in stage .*", ""), names.generations()));
+    }
+
+    private boolean lacksState(TenantSecrets secrets) {
+        return !secrets.secrets().containsKey(names.generations());
     }
 
     private void publish(Lease lease, RotationState state) {

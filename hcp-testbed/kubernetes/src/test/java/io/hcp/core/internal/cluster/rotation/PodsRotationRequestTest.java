@@ -54,7 +54,7 @@ class PodsRotationRequestTest extends EncryptedPods {
         reconcile();
 
         assertThat(object(OWN).conditionMessage(Condition.KEYS_ROTATED, "False").orElseThrow())
-                .contains("start the rotation again");
+                .matches("rotation 1 of \\[.*] will not run, .* start the rotation again");
         rotate(RotatedPods.AT_ONCE);
         assertThat(trusted()).containsExactly("CN=kubernetes-2");
         assertThat(object(OWN).conditionMessage(Condition.KEYS_ROTATED, "True")).isPresent();
