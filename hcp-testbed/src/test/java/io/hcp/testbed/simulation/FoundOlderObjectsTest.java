@@ -215,4 +215,21 @@ class FoundOlderObjectsTest {
                                 "355608768,POSTGRESQL,DELETE,ROTATE:8069:180000,OLDER_COPY:3919:0,KUBECTL_DELETE_TENANT:5563:0,KUBECTL_APPLY:7406:300"))
                 .contains("remedy: restore Secrets");
     }
+
+    @Test
+    void finalSnapshot_statefulSetHasTheTemplateOfARestore_isTaken() {
+        assertThat(
+                        run(
+                                "-2008799783,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8549:60000,OLDER_OBJECT:2533:0,KUBECTL_DELETE_TENANT:5563:0"))
+                .contains("RECREATE StatefulSet acme-etcd from backup 1")
+                .doesNotContain("remedy");
+    }
+
+    @Test
+    void recovery_statefulSetHasTheTemplateOfARestore_converges() {
+        assertThat(
+                        run(
+                                "-2008799783,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8549:60000,LOSE_VOLUME:2832:300,BREAK_RELEASE:3723:60000,OLDER_OBJECT:2533:3000,LOSE_VOLUME:2396:300"))
+                .contains("RECREATE StatefulSet acme-etcd from backup 1", "remedy: recover from a member");
+    }
 }

@@ -7,6 +7,7 @@ import io.hcp.core.internal.blueprint.Blueprint;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.etcd.EtcdStart;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.pki.PodFiles;
 import io.hcp.core.internal.cluster.plan.VolumeClaims;
 import io.hcp.core.internal.cluster.render.ClientEndpoint;
@@ -53,7 +54,7 @@ public record EtcdRevival(
         }
         List<ClusterObject> claims = workloads.claims();
         Optional<ClusterObject> running =
-                present.filter(set -> !set.isDeleting() && !needsMoreMembers(new StatefulSetView(set), claims));
+                present.filter(set -> !set.isDeleting() && !mustBeReplaced(new StatefulSetView(set), claims));
         if (running.isEmpty()) {
             present.filter(set -> !set.isDeleting()).ifPresent(scaledDown -> cache.delete(context.lease(), scaledDown));
             present.ifPresent(set -> workloads.objects().awaitEnd(set, WorkloadWatch.LIMIT));
@@ -64,13 +65,13 @@ public record EtcdRevival(
         }
     }
     /**
-     * Whether etcd does not serve, and its StatefulSet leaves out members that have a volume. False while a claim is
-     * terminating, because only its pod keeps that claim.
+     * Whether etcd does not serve, and its StatefulSet leaves out members that have a volume or has the temporary
+     * template of a restore. False while a claim is terminating, because only its pod keeps that claim.
      */
-    private boolean needsMoreMembers(StatefulSetView set, List<ClusterObject> claims) {
+    private boolean mustBeReplaced(StatefulSetView set, List<ClusterObject> claims) {
         return set.replicas() == 0
                 || (set.readyReplicas() == 0
-                        && set.replicas() < membersOf(claims)
+                        && (set.replicas() < membersOf(claims) || new ObservedMembers(set).isSeeded())
                         && claims.stream().noneMatch(ClusterObject::isDeleting));
     }
 

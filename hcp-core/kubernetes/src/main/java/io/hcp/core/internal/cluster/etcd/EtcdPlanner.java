@@ -44,7 +44,8 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         Optional<String> stranded = observed.repairs().strandedMember();
         int desired = PodTopology.members(plan.spec());
         List<ClusterObject> untouched = List.of();
-        if (ObservedMembers.isRecovery(observed.volumes(), members, desired)) {
+        if (ObservedMembers.isRecovery(observed.volumes(), members.filter(found -> !found.isSeeded()), desired)) {
+            members.filter(ObservedMembers::isSeeded).ifPresent(seeded -> planRemoval(plan, seeded));
             plan.add(
                     steps.recover(), "from " + observed.volumes().survivor().orElseThrow() + ", as the user requested");
         } else if (members.isEmpty()
@@ -78,11 +79,15 @@ public record EtcdPlanner(EtcdSteps steps, EtcdSpaceMonitor space) {
         if (members.isEmpty()) {
             plan.add(steps.start(), "the etcd StatefulSet does not exist");
         } else if (members.get().isSeeded()) {
-            plan.add(steps.removeSeeded(members.get()), "it has the temporary template of a restore");
+            planRemoval(plan, members.get());
             plan.add(steps.start(), "with the normal template");
         } else {
             plan.add(steps.start(), "the etcd StatefulSet was scaled down");
         }
+    }
+
+    private void planRemoval(ClusterPlanBuilder plan, ObservedMembers seeded) {
+        plan.add(steps.removeSeeded(seeded), "it has the temporary template of a restore");
     }
 
     /** Returns whether the etcd StatefulSet exists. */
