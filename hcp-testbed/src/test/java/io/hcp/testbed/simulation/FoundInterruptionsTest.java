@@ -213,4 +213,13 @@ class FoundInterruptionsTest {
                                 "-1544018852,PASSWORDS,SNAPSHOT,ENCRYPT:0:20000,KUBECTL_SNAPSHOT:0:8000,CHANGE_FEATURE:398:300,ROTATE:5946:300,ROTATE:7470:1000,RESTART_CONTAINER:8022:1000,TENANT_FROM_BACKUP:5247:300"))
                 .contains("ROTATE revoking", "TENANT_FROM_BACKUP");
     }
+
+    @Test
+    void deletion_creationStoppedBeforeTheLastKey_takesNoFinalSnapshot() {
+        assertThat(
+                        run(
+                                "-2008799878,POSTGRESQL,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_FOREIGN_SECRET:6758:1000,DELETE:5804:300,RECONCILE:8007:0,CHANGE_FEATURE:6708:20000,APPLY:1521:300,DELETE:6409:20000"))
+                .containsSubsequence("DELETE", "APPLY", "DELETE")
+                .doesNotContain("remedy");
+    }
 }

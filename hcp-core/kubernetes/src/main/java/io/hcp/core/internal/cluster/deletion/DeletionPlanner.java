@@ -24,6 +24,7 @@ import io.hcp.core.internal.plan.Blockers;
 import io.hcp.core.internal.plan.Irreversible;
 import io.hcp.core.internal.plan.StepReasons;
 import io.hcp.core.internal.plan.StoreState;
+import io.hcp.core.internal.sharing.StorePart;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.core.internal.step.StepPlan;
@@ -72,7 +73,7 @@ public record DeletionPlanner(
             return Optional.of("the retained data is in %s, which the spec does not name"
                     .formatted(Stores.describe(elsewhere.get())));
         }
-        if (observed.served() == Served.NO) {
+        if (observed.served() == Served.NO && stored.retainedId().isPresent()) {
             return Optional.empty();
         }
         if (record.leavesSnapshot() && !observed.leavesSnapshot()) {
@@ -108,12 +109,21 @@ public record DeletionPlanner(
                 false,
                 Map.of(),
                 TenantContent.WELL,
-                stored.recordToDelete().flatMap(record -> stores.tenants().toLeave(record, hasServed)),
+                stored.recordToDelete().flatMap(record -> storeToLeave(stored, record, hasServed)),
                 false,
                 Map.of(),
                 stored.served(),
                 NodeRepairs.NONE);
     }
+
+    /** Reads whether the datastore has data only if a final snapshot is required, but would lack CAs or keys. */
+    private Optional<StoreState> storeToLeave(StoredTenant stored, TenantRecord record, boolean hasServed) {
+        Optional<StoreState> assumed = stores.tenants().toLeave(record, hasServed);
+        return record.leavesSnapshot() && !stored.secrets().hasAuthorities()
+                ? assumed.flatMap(any -> StorePart.of(stores, record.spec())).map(StorePart::observe)
+                : assumed;
+    }
+
     /** Plans the deletion of a tenant that has already been observed. Makes no API calls. */
     public StepPlan<ClusterStep> plan(TenantControlPlane spec, ObservedClusterTenant observed) {
         return plan(spec, observed, List.of(), Optional.empty());

@@ -136,7 +136,8 @@ public record ObjectRemoval(
         Optional<String> earlier = RetentionMarker.tenantId(cache.secrets());
         boolean wouldDamageRecord =
                 present.flatMap(TenantResource::recordAnnotation).isEmpty()
-                        && caSecret.annotation(TenantResource.RETAINED_ID).isPresent();
+                        && (caSecret.annotation(TenantResource.RETAINED_ID).isPresent()
+                                || !record.spec().tenantId().equals(earlier));
         if ((annotation.isEmpty() || wouldDamageRecord) && earlier.isPresent()) {
             return earlier.get();
         }

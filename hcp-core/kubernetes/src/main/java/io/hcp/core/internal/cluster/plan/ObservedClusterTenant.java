@@ -128,12 +128,19 @@ public record ObservedClusterTenant(
      * been lost.
      */
     public boolean leavesSnapshot() {
-        return record.filter(TenantRecord::leavesSnapshot)
+        return record.filter(known -> known.leavesSnapshot() && !stoppedBeforeKeys())
                 .filter(known -> (served == Served.YES && retained.isEmpty())
                         || (known.spec().dataStore().name().isPresent()
                                 ? known.bootstrapped() || known.servedVersion().isPresent()
                                 : mayServe()))
                 .isPresent();
+    }
+
+    /** Whether the creation stopped before all CAs and keys existed, so that no API server has written data. */
+    private boolean stoppedBeforeKeys() {
+        return !hasServed()
+                && !hasAuthorities()
+                && store.filter(state -> !state.filled()).isPresent();
     }
 
     Optional<String> tenantId() {

@@ -1,6 +1,7 @@
 package io.hcp.core.internal.cluster.deletion;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.model.DataStoreProfile;
@@ -11,6 +12,8 @@ import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotKey;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.record.Served;
+import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.spec.form.TenantSchema;
 import io.hcp.core.internal.spec.value.Stores;
 import io.hcp.testbed.cluster.SharingWorld;
@@ -62,6 +65,27 @@ class PodsRecreatedResourceTest {
         recreate(withPolicy(DeletionPolicy.SNAPSHOT));
 
         assertDeletionKeepsData("no final snapshot can be taken");
+    }
+
+    @Test
+    void delete_finalSnapshotButTheCaSecretIsFromTheCreation_keepsDataAndCa() {
+        olderCa = Served.record(olderCa, false);
+        restoreOlderCa();
+        recreate(withPolicy(DeletionPolicy.SNAPSHOT));
+
+        assertDeletionKeepsData("no final snapshot can be taken");
+    }
+
+    @Test
+    void delete_damagedRecordAndAnotherIdWhileTheCaSecretIsOlder_keepsTheRetainedId() {
+        restoreOlderCa();
+        recreate(withPolicy(DeletionPolicy.RETAIN).withTenantId("t567bcdfghjkmnpq"));
+        world.applyAsOther(Objects.requireNonNull(world.objects().get("TenantControlPlane acme"))
+                .withAnnotation(TenantResource.RECORD_ANNOTATION, "{"));
+
+        hcp.delete("acme").await(LIMIT);
+
+        assertThatThrownBy(() -> hcp.planDelete("acme")).hasMessageContaining("retained under tenant id " + ID);
     }
 
     @Test
