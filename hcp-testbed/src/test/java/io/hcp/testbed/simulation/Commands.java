@@ -88,13 +88,14 @@ final class Commands {
         world.destroy(Kind.TENANT + " " + COPY, DeletionPropagation.FOREGROUND);
     }
 
-    /** Returns whether a restore has rolled back the version that Git asks for, so that GitOps must apply it again. */
+    /** Returns whether a move has left the datastore that Git names, or a restore has rolled back the version in Git. */
     boolean isBehindGit() {
-        return model.tenant()
-                .flatMap(tenant -> tenant.text("spec", "kubernetes", "version"))
-                .map(KubernetesVersion::parse)
-                .filter(live -> live.compareTo(platform.tenant().kubernetesVersion()) < 0)
-                .isPresent();
+        return !administrator.acceptsDataStore(platform.tenant())
+                || model.tenant()
+                        .flatMap(tenant -> tenant.text("spec", "kubernetes", "version"))
+                        .map(KubernetesVersion::parse)
+                        .filter(live -> live.compareTo(platform.tenant().kubernetesVersion()) < 0)
+                        .isPresent();
     }
 
     String apply(Random choice) {

@@ -293,4 +293,12 @@ class FoundCombinationsTest {
                                 "50,ONE_MEMBER,DELETE,KUBECTL_SNAPSHOT:0:8000,UPGRADE:5964:3000,KUBECTL_RESTORE:71:0,KUBECTL_APPLY:435:300,CHANGE_FEATURE:5143:0,NODE_FAULT:4149:0,ROTATE:4109:180000,CANCEL:8162:60000,KUBECTL_DELETE_TENANT:112:300"))
                 .contains("remedy: restore a snapshot");
     }
+
+    @Test
+    void hibernation_moveEndsAfterGitHasWithdrawnIt_fallsAsleep() {
+        assertThat(
+                        run(
+                                "1480646998,THREE_MEMBERS,DELETE,DELETE_BY_PLAN:9896:0,UPGRADE:3226:3000,BREAK_RELEASE:4507:0,CHANGE_FEATURE:9415:8000,ENTER_MANAGED_ETCD:8870:43000,ENTER_MANAGED_ETCD:9938:60000,MOVE:7904:60000,HIBERNATE:3862:0"))
+                .containsSubsequence("remedy: stay in managed", "fell asleep");
+    }
 }
