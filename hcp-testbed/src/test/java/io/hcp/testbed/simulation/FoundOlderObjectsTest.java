@@ -232,4 +232,12 @@ class FoundOlderObjectsTest {
                                 "-2008799783,THREE_MEMBERS,SNAPSHOT,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:8549:60000,LOSE_VOLUME:2832:300,BREAK_RELEASE:3723:60000,OLDER_OBJECT:2533:3000,LOSE_VOLUME:2396:300"))
                 .contains("RECREATE StatefulSet acme-etcd from backup 1", "remedy: recover from a member");
     }
+
+    @Test
+    void completedRestore_unstartedCopyReturnsAsItsTenantIsDeleted_isANewRequest() {
+        assertThat(
+                        run(
+                                "1480647971,THREE_MEMBERS,DELETE,KUBECTL_SNAPSHOT:0:8000,KUBECTL_RESTORE:20:300,FAULT:7432:20000,FAULT:8161:8000,OLDER_OBJECT:9008:0,KUBECTL_DELETE_TENANT:7903:8000"))
+                .contains("RECREATE TenantOperation request-2", "KUBECTL_DELETE_TENANT");
+    }
 }

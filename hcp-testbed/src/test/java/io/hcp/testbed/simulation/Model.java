@@ -374,6 +374,7 @@ final class Model {
         acknowledged.clear();
         authorities.clear();
         keys.forget();
+        requestedRestores += requests.reopened(world.objects());
         requests.forget();
         deletions++;
     }

@@ -22,6 +22,15 @@ final class RequestInvariants {
         running.clear();
     }
 
+    /** Counts the completed restores that an older copy shows as not started. Only the tenant's record knows better. */
+    int reopened(Map<String, ClusterObject> objects) {
+        return (int) objects.values().stream()
+                .filter(object -> object.kind().equals(Kind.OPERATION) && hasCompleted(object.name()))
+                .map(Request::new)
+                .filter(request -> request.isOpen() && request.begun().isEmpty())
+                .count();
+    }
+
     boolean hasCompleted(String name) {
         return completed.containsKey(name);
     }
