@@ -88,7 +88,7 @@ final class Commands {
         world.destroy(Kind.TENANT + " " + COPY, DeletionPropagation.FOREGROUND);
     }
 
-    /** Returns whether a move has left the datastore that Git names, or a restore has rolled back the version in Git. */
+    /** Returns whether the tenant has moved away from the datastore in Git, or a restore has rolled back the version in Git. */
     boolean isBehindGit() {
         return !administrator.acceptsDataStore(platform.tenant())
                 || model.tenant()

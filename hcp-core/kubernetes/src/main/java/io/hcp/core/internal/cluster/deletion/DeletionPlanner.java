@@ -116,12 +116,26 @@ public record DeletionPlanner(
                 NodeRepairs.NONE);
     }
 
-    /** Reads whether the datastore has data only if a final snapshot is required, but would lack CAs or keys. */
+    /**
+     * Returns the tenant's state in its shared datastore. It assumes that data exists, and asks the datastore only if a
+     * final snapshot is required of a tenant that lacks CAs or keys and may never have served.
+     */
     private Optional<StoreState> storeToLeave(StoredTenant stored, TenantRecord record, boolean hasServed) {
         Optional<StoreState> assumed = stores.tenants().toLeave(record, hasServed);
-        return record.leavesSnapshot() && !stored.secrets().hasAuthorities()
-                ? assumed.flatMap(any -> StorePart.of(stores, record.spec())).map(StorePart::observe)
-                : assumed;
+        boolean mayBeUnfinished = !record.bootstrapped()
+                && stored.served() != Served.YES
+                && !stored.secrets().hasAuthorities();
+        if (assumed.isEmpty() || !record.leavesSnapshot() || !mayBeUnfinished) {
+            return assumed;
+        }
+        try {
+            return StorePart.of(stores, record.spec()).map(StorePart::observe);
+        } catch (HcpException e) {
+            if (!e.retryable()) {
+                throw e;
+            }
+            return assumed; // An outage must not keep the deletion from starting. Its next attempt asks again.
+        }
     }
 
     /** Plans the deletion of a tenant that has already been observed. Makes no API calls. */

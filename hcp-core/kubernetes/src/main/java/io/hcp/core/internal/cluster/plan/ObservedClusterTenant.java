@@ -139,7 +139,8 @@ public record ObservedClusterTenant(
     /** Whether the creation stopped before all CAs and keys existed, so that no API server has written data. */
     private boolean stoppedBeforeKeys() {
         return !hasServed()
-                && !hasAuthorities()
+                && (authorities == CaPresence.ABSENT || (authorities == CaPresence.PARTIAL && served == Served.NO))
+                && !hasAny(Kind.DEPLOYMENT)
                 && store.filter(state -> !state.filled()).isPresent();
     }
 

@@ -116,8 +116,8 @@ public record RotationStore(
                     .ifPresent(secret -> objects.delete(lease, secret));
             throw new HcpException(
                     ErrorKind.DELETING,
-                    "tenant \"" + names.tenant() + "\" was deleted while its key rotation was requested",
-                    "if a new tenant of that name needs a rotation, start it again");
+                    "tenant \"" + names.tenant() + "\" was deleted while the rotation request was being stored",
+                    "if a new tenant has that name, request its rotation separately");
         }
     }
 

@@ -3,6 +3,7 @@ package io.hcp.core.internal.cluster.deletion;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
@@ -16,13 +17,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A tenant in a shared etcd is deleted with policy {@code Snapshot}, but lacks the keys that a snapshot contains. */
 class PodsUnfinishedCreationTest {
     private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final String ID = "t234bcdfghjkmnpq";
     private static final String TENANT = "TenantControlPlane acme";
     private static final String LAST_KEY = "Secret acme-sa";
-    private static final TenantControlPlane ACME = SharingWorld.tenant("acme", "t234bcdfghjkmnpq")
+    private static final TenantControlPlane ACME = SharingWorld.tenant("acme", ID)
             .withLifecycle(lifecycle -> lifecycle
                     .deletionPolicy(DeletionPolicy.SNAPSHOT)
                     .snapshotRecipient(SnapshotKey.generate().recipient()));
@@ -50,13 +54,19 @@ class PodsUnfinishedCreationTest {
         assertThat(deleted).isGreaterThan(2);
     }
 
-    @Test
-    void planDelete_caAndStatusAreLostButTheDataExists_stillNeedsTheSnapshot() {
+    /** Without data, the remaining keys are still needed for a backup of the datastore. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void planDelete_tenantHasLostItsCaAndStatus_stillNeedsTheSnapshot(boolean hasLostItsData) {
         UnderWorld world = SharingWorld.open();
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
             hcp.apply(ACME).awaitReady(LIMIT);
         }
         world.destroy("Secret acme-ca");
+        world.destroy("Deployment acme");
+        if (hasLostItsData) {
+            SharingWorld.asRoot(world, etcd -> etcd.keys().delete(KeyRange.below("/" + ID + "/")));
+        }
         ClusterObject tenant = Objects.requireNonNull(world.objects().get(TENANT));
         world.restore(List.of(tenant.with(null, "status")));
 
