@@ -20,6 +20,7 @@ import io.hcp.testbed.cluster.SharingWorld;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +82,8 @@ class PodsRecreatedResourceTest {
         restoreOlderCa();
         recreate(withPolicy(DeletionPolicy.RETAIN).withTenantId("t567bcdfghjkmnpq"));
         world.applyAsOther(Objects.requireNonNull(world.objects().get("TenantControlPlane acme"))
-                .withAnnotation(TenantResource.RECORD_ANNOTATION, "{"));
+                .withAnnotation(TenantResource.RECORD_ANNOTATION, "{")
+                .with(List.of(TenantResource.FINALIZER), "metadata", "finalizers"));
 
         hcp.delete("acme").await(LIMIT);
 
