@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "2ded67bb"
-inputs: "1d07716e0136c5f0"
-date: "2027-01-04"
+commit: "2060b853"
+inputs: "133b174283d46224"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 174
+seconds: 183
 figures:
-- "during the rollout, 0 of 361 requests failed on new connections and 0 of 361 on\
-  \ long-lived ones (1 declined and sent again)"
-- "all 38 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 341 requests failed on new connections and 0 of 341 on\
+  \ long-lived ones (2 declined and sent again)"
+- "all 36 acknowledged writes were stored and reached all watches"
 problems: []
