@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "29ced087"
-inputs: "bb9fe9ca0a14871c"
-date: "2027-01-04"
+commit: "447abe25"
+inputs: "ebe9a65e9e94743f"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 244
+seconds: 225
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\
