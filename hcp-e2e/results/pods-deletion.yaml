@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "88485280"
-inputs: "95c1a50afa66ae51"
-date: "2027-01-04"
+commit: "c08e5fbd"
+inputs: "63dcc0a9584bfbaf"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 98
+seconds: 90
 figures:
-- "deleting a tenant took 0.94 times as long as killing its pods"
+- "deleting a tenant took 1.06 times as long as killing its pods"
 problems: []
