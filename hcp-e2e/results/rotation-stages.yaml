@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "6cef69b9"
-inputs: "35542571223e9b5f"
-date: "2027-01-04"
+commit: "ce202082"
+inputs: "bbfc375bde5547b6"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 577
+seconds: 531
 figures:
 - "a rotation was rolled back at stage Requested, and after SIGKILL at Distributing,\
   \ Distributed, Issuing and Issued; the original kubeconfig still worked"
