@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "0a99f7ab"
-inputs: "e2478612e58cd542"
-date: "2027-01-04"
+commit: "cd13e82b"
+inputs: "26bbe6874e5b3ec6"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 171
+seconds: 90
 figures:
 - "finishing and rolling back a rotation were both checked after a kill at each of\
   \ 136 writes"
