@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "21a7f117"
-inputs: "b6b2275bc1fc6b83"
-date: "2027-01-04"
+commit: "f70f75a7"
+inputs: "75e118f1f12e77dd"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 75
+seconds: 67
 figures:
 - "7 manifest changes were reconciled automatically; status and events matched the\
   \ golden file, and no event was duplicated"
