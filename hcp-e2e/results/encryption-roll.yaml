@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "31df3a7e"
-inputs: "520cedad7facc25b"
-date: "2027-01-04"
+commit: "eef28534"
+inputs: "032b66da6a3b7cc8"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 117
+seconds: 126
 figures:
-- "0 of 2672 requests failed on new connections and 0 of 891 on long-lived ones (1\
+- "0 of 2728 requests failed on new connections and 0 of 910 on long-lived ones (5\
   \ declined and sent again)"
 problems: []
