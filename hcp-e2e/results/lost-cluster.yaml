@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "c582f91b"
-inputs: "f7e76dba63b2ff00"
-date: "2027-01-04"
+commit: "0301fc64"
+inputs: "be8733ce5d7136f2"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 534
+seconds: 363
 figures:
-- "20 tenants in 2 namespaces were ready at new addresses 186 s after one `recover`\
+- "20 tenants in 2 namespaces were ready at new addresses 133 s after one `recover`\
   \ command; their old kubeconfigs read all 500 acknowledged objects; a deleted tenant\
   \ was skipped; a second run changed nothing"
 problems: []
