@@ -1,11 +1,11 @@
 ---
-outcome: "PASSED"
-commit: "36e3100d"
-inputs: "e2f8ed48a106e37b"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 352
-figures:
-- "the page showed its tenant ready after 20 s; its kubeconfig worked until it was\
-  \ revoked; the application's tests took 14 s"
-problems: []
+outcome: "FAILED"
+commit: "1068b8d8"
+inputs: "50e1200f58ae5265"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 187
+figures: []
+problems:
+- "Failed: `page_withoutAccessToSecrets_managesATenant`: this scenario needs chromium\
+  \ on PATH"
