@@ -17,10 +17,12 @@ import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.support.pods.SharedCluster;
 import io.hcp.e2e.support.pods.Tenants;
+import io.hcp.e2e.support.pods.Timeline;
 import io.hcp.testbed.BulkyObjects;
 import io.hcp.testbed.Programs;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
@@ -50,19 +52,24 @@ class EtcdFullE2E {
                 KubernetesBackend.using(client).inNamespace(NAMESPACE).etcd(new GrpcEtcdConnector()))) {
             hcp.install();
             ControlPlane tenant = hcp.apply(TENANT).awaitReady(LIMIT);
-            try (BulkyObjects bulky = new BulkyObjects(tenant);
+            try (Timeline timeline = new Timeline(client, NAMESPACE, Map.of("hcp.io/tenant", TENANT.name()));
+                    BulkyObjects bulky = new BulkyObjects(tenant);
                     Load reads = Load.start(
                             TenantAccess.of(tenant), options -> options.onlyRead("/api/v1/namespaces/default"))) {
+                step("the reads have started; filling etcd");
                 fill(hcp, bulky);
                 int objects = bulky.created();
 
+                step("deleting the objects");
                 bulky.delete();
                 long begun = System.nanoTime();
                 looked(hcp, "HasSpace");
                 bulky.create("after-deletions");
                 double relieved = (System.nanoTime() - begun) / 1e9;
 
+                step("filling etcd again");
                 fill(hcp, bulky);
+                step("raising the quota");
                 begun = System.nanoTime();
                 hcp.apply(TENANT.withDataStore(d -> d.etcd(e -> e.quotaBackendBytes("128Mi"))))
                         .awaitReady(LIMIT);
@@ -98,6 +105,10 @@ class EtcdFullE2E {
                     .isPresent();
         });
         System.out.println("  " + told(hcp).orElseThrow().message());
+    }
+
+    private static void step(String what) {
+        System.out.println("  " + Timeline.now() + " " + what);
     }
 
     private static Optional<Condition> told(HostedControlPlanes hcp) {
