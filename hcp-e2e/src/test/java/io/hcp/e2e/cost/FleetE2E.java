@@ -25,6 +25,7 @@ import io.hcp.e2e.runner.Checkout;
 import io.hcp.e2e.runner.EndToEnd;
 import io.hcp.e2e.runner.Figure;
 import io.hcp.e2e.runner.JitPriority;
+import io.hcp.e2e.support.browser.Chromium;
 import io.hcp.e2e.support.pods.TenantPods;
 import io.hcp.e2e.support.pods.Tenants;
 import io.hcp.testbed.CommandLine;
@@ -278,12 +279,7 @@ class FleetE2E {
     }
 
     private String browser(String... arguments) {
-        String chromium = "command -v chromium >/dev/null || { apt-get update -qq && apt-get install -y -qq"
-                + " --no-install-recommends chromium; } >&2; exec chromium \"$@\"";
-        List<String> words = new ArrayList<>(List.of("bash", "-euc", chromium, "chromium"));
-        words.addAll(List.of("--headless", "--no-sandbox", "--user-data-dir=" + files.resolve("browser")));
-        words.addAll(List.of(arguments));
-        return CommandLine.run(LIMIT, Map.of("DEBIAN_FRONTEND", "noninteractive"), words)
+        return CommandLine.run(LIMIT, Map.of(), Chromium.command(files.resolve("browser"), arguments))
                 .orThrow();
     }
 

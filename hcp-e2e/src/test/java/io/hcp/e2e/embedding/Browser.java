@@ -1,5 +1,6 @@
 package io.hcp.e2e.embedding;
 
+import io.hcp.e2e.support.browser.Chromium;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.URI;
@@ -9,11 +10,9 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -34,36 +33,13 @@ final class Browser implements AutoCloseable {
     private int lastId;
 
     /**
-     * Starts Chromium, or returns empty if it is not on {@code PATH}.
+     * Starts Chromium.
      *
      * @param profile the user data directory
      */
-    static Optional<Browser> start(Path profile) throws Exception {
-        Optional<Path> program = Arrays.stream(System.getenv("PATH").split(":"))
-                .map(directory -> Path.of(directory, "chromium"))
-                .filter(Files::isExecutable)
-                .findFirst();
-        return program.isEmpty() ? Optional.empty() : Optional.of(new Browser(program.get(), profile));
-    }
-
-    private Browser(Path program, Path profile) throws Exception {
+    Browser(Path profile) throws Exception {
         ProcessBuilder command = new ProcessBuilder(
-                program.toString(),
-                "--headless",
-                "--disable-gpu",
-                "--disable-quic",
-                "--hide-scrollbars",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--remote-debugging-port=0",
-                "--window-size=390,800",
-                "--user-data-dir=" + profile,
-                "about:blank");
-        if (System.getProperty("user.name").equals("root")) {
-            command.command().add("--no-sandbox"); // Chromium needs this to run as root
-        }
+                Chromium.command(profile, "--remote-debugging-port=0", "--window-size=390,800", "about:blank"));
         chromium = command.redirectErrorStream(true).start();
         URI devTools = URI.create(address(chromium.inputReader()));
         HttpClient client = HttpClient.newHttpClient();

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -94,18 +93,14 @@ class FrameworksE2E {
     void quarkus_killedAmidACreation_finishesIt() throws Exception {
         maven("quarkus", "package");
         Path jar = directory.resolve("quarkus/target/quarkus-app/quarkus-run.jar");
-        Optional<Browser> browser = Browser.start(home("browser"));
-        try (TenantsApplication application = new TenantsApplication(jar, "quarkus.http.port", home("quarkus"))) {
+        try (Browser browser = new Browser(home("browser"));
+                TenantsApplication application = new TenantsApplication(jar, "quarkus.http.port", home("quarkus"))) {
             application.order("acme");
             measure("Quarkus, killed and restarted during the creation", () -> {
                 application.killAndStart();
-                browser.ifPresentOrElse(
-                        found -> seePage(found, application),
-                        () -> System.out.println("  the page was not tested: there is no chromium on PATH"));
+                seePage(browser, application);
                 application.awaitReady("acme", READY);
             });
-        } finally {
-            browser.ifPresent(Browser::close);
         }
     }
 

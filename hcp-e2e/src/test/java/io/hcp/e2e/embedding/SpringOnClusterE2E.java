@@ -55,8 +55,7 @@ class SpringOnClusterE2E {
             operator.cluster().importArchive(archive -> buildImage(project, archive));
             operator.step("start the application", () -> deploy(operator, project));
             try (LocalPortForward forward = forward(operator);
-                    Browser browser = Browser.start(directory.resolve("browser"))
-                            .orElseThrow(() -> new IllegalStateException("this scenario needs chromium on PATH"))) {
+                    Browser browser = new Browser(directory.resolve("browser"))) {
                 browser.open(URI.create("http://127.0.0.1:" + forward.getLocalPort() + "/"));
                 long ready = order(browser);
                 useKubeconfig(browser, operator);
