@@ -1,16 +1,16 @@
 ---
 outcome: "FAILED"
-commit: "dd15d26e"
-inputs: "b1f64f80aa128155"
+commit: "6325de0c"
+inputs: "ac670af130f56bfb"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 209
+seconds: 259
 figures:
-- "an etcd with 3 members and a 64 MiB quota was full after 121 objects, and the status\
-  \ reported it; writes succeeded again 6 s after the objects were deleted and, when\
-  \ it was full again, 31 s after the quota was raised to 128 MiB; for reads, 47 of\
-  \ 1849 requests failed on new connections and 0 of 1850 on long-lived ones"
+- "an etcd with 3 members and a 64 MiB quota was full after 124 objects, and the status\
+  \ reported it; writes succeeded again 7 s after the objects were deleted and, when\
+  \ it was full again, 35 s after the quota was raised to 128 MiB; for reads, 260\
+  \ of 2328 requests failed on new connections and 0 of 2328 on long-lived ones"
 problems:
-- "Failed: `etcdIsFull`: Expecting empty but was: [\"NEW connection, second 104.9:\
-  \ java.util.concurrent.TimeoutException\", \"NEW connection, second 105.0: java.util.concurrent.TimeoutException\"\
-  , \"NEW connection, second 105.1: j..."
+- "Failed: `etcdIsFull`: Expecting empty but was: [\"NEW connection, second 63.6:\
+  \ java.util.concurrent.TimeoutException\", \"NEW connection, second 63.7: java.util.concurrent.TimeoutException\"\
+  , \"NEW connection, second 63.8: java..."
