@@ -1,11 +1,11 @@
 ---
-outcome: "FAILED"
-commit: "1068b8d8"
-inputs: "50e1200f58ae5265"
+outcome: "PASSED"
+commit: "1e87f33b"
+inputs: "a2fe27bd4b7225d3"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 187
-figures: []
-problems:
-- "Failed: `page_withoutAccessToSecrets_managesATenant`: this scenario needs chromium\
-  \ on PATH"
+seconds: 246
+figures:
+- "the page showed its tenant ready after 9 s; its kubeconfig worked until it was\
+  \ revoked; the application's tests took 4 s"
+problems: []
