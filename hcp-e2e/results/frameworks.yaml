@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "6f467a19"
-inputs: "99e8dd0b3957fd9b"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 458
+commit: "69c0e549"
+inputs: "ab8d7b4389bfbdc0"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 156
 figures:
-- "a tenant was ready after 14 s (Maven), 11 s (Gradle), 14 s (Quarkus, killed and\
-  \ restarted during the creation)"
+- "a tenant was ready after 6 s (Maven), 5 s (Gradle), 6 s (Quarkus, killed and restarted\
+  \ during the creation)"
 problems: []
