@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "7d34f84e"
-inputs: "53a24c17714b9cd4"
-date: "2027-01-04"
+commit: "19347e55"
+inputs: "b361223581316774"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 52
+seconds: 63
 figures:
 - "the API server ran on the chosen node and read a file from an init container; a\
   \ node joined with `maxPods` 77; the plan showed no drift; removing the additions\
