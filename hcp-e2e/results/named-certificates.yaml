@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "69b00834"
-inputs: "197aba3333c3e56b"
-date: "2027-01-04"
+commit: "e2406b4a"
+inputs: "5145c45a282d2d93"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 106
+seconds: 108
 figures:
 - "the certificate was served only for its host name, and its replacement was served\
   \ after the Secret changed"
