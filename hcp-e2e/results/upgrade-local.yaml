@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "aff67a50"
-inputs: "2bc668f4b4572a2d"
-date: "2027-01-04"
+commit: "81536c37"
+inputs: "918de60340bbc021"
+date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 65
+seconds: 55
 figures:
 - "the upgrade and the downgrade of the library restarted none of the tenant's 4 processes"
 problems: []
