@@ -124,7 +124,8 @@ public record DeletionPlanner(
         Optional<StoreState> assumed = stores.tenants().toLeave(record, hasServed);
         boolean mayBeUnfinished = !record.bootstrapped()
                 && stored.served() != Served.YES
-                && !stored.secrets().hasAuthorities();
+                && !stored.secrets().hasAuthorities()
+                && !stored.secrets().hadAuthorities();
         if (assumed.isEmpty() || !record.leavesSnapshot() || !mayBeUnfinished) {
             return assumed;
         }

@@ -7,6 +7,7 @@ import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.gateway.OptionalRequest;
 import io.hcp.core.internal.cluster.pki.TenantSecrets;
+import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.render.TenantNames;
@@ -18,6 +19,7 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.spec.TenantRecord;
 import io.hcp.pki.Authority;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +46,9 @@ public record ObjectRemoval(
         objects.listMetadata(Kind.VOLUME_CLAIM, names.labels()).stream()
                 .filter(claim -> names.isClaim(claim.name()))
                 .forEach(unique::add);
+        // If the CA's Secret says that the tenant never served, delete it last: the next attempt needs it to know that
+        // no final snapshot is due.
+        unique.sort(Comparator.comparing(object -> Served.of(Optional.of(object)) == Served.NO));
         deleteWithServices(lease, unique, lastCheck);
         secrets.stream()
                 .filter(ObjectRemoval::isReplaceable)

@@ -131,6 +131,14 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
         return caPresence() == CaPresence.PRESENT;
     }
 
+    /** Whether a Secret with keys exists that is created only after all CAs. */
+    public boolean hadAuthorities() {
+        return !encryptionKeys().isEmpty()
+                || Stream.of(Component.KUBE_APISERVER, Component.KUBE_CONTROLLER_MANAGER)
+                        .map(names::files)
+                        .anyMatch(secrets::containsKey);
+    }
+
     /**
      * Returns the names of the encryption keys that have a valid Secret, including keys that the API servers no longer
      * use.

@@ -140,7 +140,6 @@ public record ObservedClusterTenant(
     private boolean stoppedBeforeKeys() {
         return !hasServed()
                 && (authorities == CaPresence.ABSENT || (authorities == CaPresence.PARTIAL && served == Served.NO))
-                && !hasAny(Kind.DEPLOYMENT)
                 && store.filter(state -> !state.filled()).isPresent();
     }
 

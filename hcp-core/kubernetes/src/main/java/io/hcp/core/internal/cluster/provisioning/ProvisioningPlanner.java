@@ -113,7 +113,8 @@ public record ProvisioningPlanner(
         if (!plan.observed().hasAuthorities()) {
             plan.add(authorities.create(), "the tenant needs its own CAs", recorded);
         }
-        plan.add(encryption.createKey(), plan.reasons().toCreateKey(), recorded);
+        // The key comes after the CAs, so that a deletion can tell CAs that were lost from CAs that never existed.
+        plan.add(encryption.createKey(), plan.reasons().toCreateKey(), plan.ids());
         endpoint.plan(plan, recorded);
     }
 

@@ -2,7 +2,9 @@ package io.hcp.core.internal.cluster.deletion;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.api.model.TenantControlPlane;
@@ -27,6 +29,7 @@ class PodsUnfinishedCreationTest {
     private static final String TENANT = "TenantControlPlane acme";
     private static final String LAST_KEY = "Secret acme-sa";
     private static final TenantControlPlane ACME = SharingWorld.tenant("acme", ID)
+            .withKubernetes(kubernetes -> kubernetes.encryptionAtRest(encryption -> {}))
             .withLifecycle(lifecycle -> lifecycle
                     .deletionPolicy(DeletionPolicy.SNAPSHOT)
                     .snapshotRecipient(SnapshotKey.generate().recipient()));
@@ -35,15 +38,11 @@ class PodsUnfinishedCreationTest {
     void delete_creationStoppedAtAnyWriteBeforeTheLastKey_needsNoSnapshot() {
         int deleted = 0;
         for (int write = 1; ; write++) {
-            UnderWorld world = SharingWorld.open();
-            try (HostedControlPlanes dying = InMemoryPods.on(world.open().crashAt(write, true))) {
-                assertThatThrownBy(() -> dying.apply(ACME).awaitReady(LIMIT)).isNotNull();
-            }
+            UnderWorld world = createdUpTo(write);
             if (world.objects().containsKey(LAST_KEY)) {
                 break;
             }
             if (world.objects().containsKey(TENANT)) {
-                world.time().advance(UnderWorld.LEASE_LASTS);
                 try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
                     hcp.delete("acme").await(LIMIT);
                 }
@@ -52,6 +51,57 @@ class PodsUnfinishedCreationTest {
             }
         }
         assertThat(deleted).isGreaterThan(2);
+    }
+
+    @Test
+    void delete_unfinishedTenantAndProcessKilledAtAnyWrite_finishesAtTheNextAttempt() {
+        int lastWrite = 1;
+        while (!createdUpTo(lastWrite + 1).objects().containsKey(LAST_KEY)) {
+            lastWrite++;
+        }
+        int write = 1;
+        for (; ; write++) {
+            UnderWorld world = createdUpTo(lastWrite);
+            try (HostedControlPlanes dying = InMemoryPods.on(world.open().crashAt(write, true))) {
+                Throwable unused = catchThrowable(() -> dying.delete("acme").await(LIMIT));
+            }
+            if (!world.objects().containsKey(TENANT)) {
+                break;
+            }
+            world.time().advance(UnderWorld.LEASE_LASTS);
+            try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
+                hcp.delete("acme").await(LIMIT);
+            }
+            assertThat(world.objects()).doesNotContainKeys(TENANT, "Secret acme-ca", "Secret acme-proxy");
+        }
+        assertThat(write).isGreaterThan(3);
+    }
+
+    /** The first attempt deletes the Deployment, so the second one needs other evidence that the tenant has served. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Secret acme-encryption-", "Secret acme-apiserver"})
+    void delete_tenantHasLostEverythingButSomeKeys_keepsThemAtEveryAttempt(String kept) {
+        UnderWorld world = SharingWorld.open();
+        try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
+            hcp.apply(ACME).awaitReady(LIMIT);
+        }
+        List<String> secrets = world.objects().keySet().stream()
+                .filter(id -> id.startsWith("Secret acme"))
+                .toList();
+        List<String> keys = secrets.stream().filter(id -> id.startsWith(kept)).toList();
+        assertThat(keys).as("%s among %s", kept, secrets).isNotEmpty();
+        secrets.stream().filter(id -> !keys.contains(id)).forEach(world::destroy);
+        loseData(world);
+        loseStatus(world);
+
+        try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
+            for (int attempt = 1; attempt <= 2; attempt++) {
+                assertThatThrownBy(() -> hcp.delete("acme").await(LIMIT))
+                        .as("attempt %d", attempt)
+                        .isInstanceOf(HcpException.class);
+            }
+        }
+        assertThat(world.objects().keySet()).containsAll(keys);
     }
 
     /** Without data, the remaining keys are still needed for a backup of the datastore. */
@@ -65,15 +115,33 @@ class PodsUnfinishedCreationTest {
         world.destroy("Secret acme-ca");
         world.destroy("Deployment acme");
         if (hasLostItsData) {
-            SharingWorld.asRoot(world, etcd -> etcd.keys().delete(KeyRange.below("/" + ID + "/")));
+            loseData(world);
         }
-        ClusterObject tenant = Objects.requireNonNull(world.objects().get(TENANT));
-        world.restore(List.of(tenant.with(null, "status")));
+        loseStatus(world);
 
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
             assertThat(hcp.planDelete("acme").steps())
                     .extracting(step -> step.id())
                     .contains(StepTitles.SNAPSHOT);
         }
+    }
+
+    /** Returns a cluster in which the creating process died at this write, and its Lease has expired. */
+    private static UnderWorld createdUpTo(int write) {
+        UnderWorld world = SharingWorld.open();
+        try (HostedControlPlanes dying = InMemoryPods.on(world.open().crashAt(write, true))) {
+            assertThatThrownBy(() -> dying.apply(ACME).awaitReady(LIMIT)).isNotNull();
+        }
+        world.time().advance(UnderWorld.LEASE_LASTS);
+        return world;
+    }
+
+    private static void loseData(UnderWorld world) {
+        SharingWorld.asRoot(world, etcd -> etcd.keys().delete(KeyRange.below("/" + ID + "/")));
+    }
+
+    private static void loseStatus(UnderWorld world) {
+        ClusterObject tenant = Objects.requireNonNull(world.objects().get(TENANT));
+        world.restore(List.of(tenant.with(null, "status")));
     }
 }
