@@ -45,6 +45,7 @@ class EtcdFullE2E {
     static final SharedCluster UNDER = SharedCluster.create();
 
     @Test
+    @SuppressWarnings("try") // The timeline only has to print.
     void etcdIsFull(TestReporter reporter) {
         KubernetesClient client = UNDER.cluster().client();
         Tenants.createNamespace(client, NAMESPACE);
