@@ -125,7 +125,7 @@ public record DeletionPlanner(
         boolean mayBeUnfinished = !record.bootstrapped()
                 && stored.served() != Served.YES
                 && !stored.secrets().hasAuthorities()
-                && !stored.secrets().hadAuthorities();
+                && !stored.secrets().hasKeysCreatedAfterCas();
         if (assumed.isEmpty() || !record.leavesSnapshot() || !mayBeUnfinished) {
             return assumed;
         }

@@ -131,9 +131,14 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
         return caPresence() == CaPresence.PRESENT;
     }
 
-    /** Whether a Secret with keys exists that is created only after all CAs. */
-    public boolean hadAuthorities() {
+    /**
+     * Returns whether a Secret exists that holds an encryption key, rotated keys, or a component's copy of a key. Such a
+     * Secret shows that all CAs once existed.
+     */
+    public boolean hasKeysCreatedAfterCas() {
         return !encryptionKeys().isEmpty()
+                || secrets.containsKey(names.generations())
+                || secrets.keySet().stream().anyMatch(name -> StartupFiles.isSecret(names, name))
                 || Stream.of(Component.KUBE_APISERVER, Component.KUBE_CONTROLLER_MANAGER)
                         .map(names::files)
                         .anyMatch(secrets::containsKey);

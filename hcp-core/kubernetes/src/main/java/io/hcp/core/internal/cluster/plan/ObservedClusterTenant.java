@@ -136,7 +136,10 @@ public record ObservedClusterTenant(
                 .isPresent();
     }
 
-    /** Whether the creation stopped before all CAs and keys existed, so that no API server has written data. */
+    /**
+     * Whether the creation stopped before all CAs and keys existed, so that no API server has written data. A deletion
+     * observes the datastore as filled if other Secrets show that the CAs were lost instead.
+     */
     private boolean stoppedBeforeKeys() {
         return !hasServed()
                 && (authorities == CaPresence.ABSENT || (authorities == CaPresence.PARTIAL && served == Served.NO))

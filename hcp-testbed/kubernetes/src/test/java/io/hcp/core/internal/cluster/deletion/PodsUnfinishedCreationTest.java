@@ -79,7 +79,13 @@ class PodsUnfinishedCreationTest {
 
     /** The first attempt deletes the Deployment, so the second one needs other evidence that the tenant has served. */
     @ParameterizedTest
-    @ValueSource(strings = {"Secret acme-encryption-", "Secret acme-apiserver"})
+    @ValueSource(
+            strings = {
+                "Secret acme-encryption-",
+                "Secret acme-apiserver",
+                "Secret acme-controller-manager",
+                "Secret acme.startup-"
+            })
     void delete_tenantHasLostEverythingButSomeKeys_keepsThemAtEveryAttempt(String kept) {
         UnderWorld world = SharingWorld.open();
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
