@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.model.DeletionPolicy;
@@ -55,13 +56,9 @@ class PodsUnfinishedCreationTest {
 
     @Test
     void delete_unfinishedTenantAndProcessKilledAtAnyWrite_finishesAtTheNextAttempt() {
-        int lastWrite = 1;
-        while (!createdUpTo(lastWrite + 1).objects().containsKey(LAST_KEY)) {
-            lastWrite++;
-        }
         int write = 1;
         for (; ; write++) {
-            UnderWorld world = createdUpTo(lastWrite);
+            UnderWorld world = createdWithoutLastKey();
             try (HostedControlPlanes dying = InMemoryPods.on(world.open().crashAt(write, true))) {
                 Throwable unused = catchThrowable(() -> dying.delete("acme").await(LIMIT));
             }
@@ -139,6 +136,26 @@ class PodsUnfinishedCreationTest {
             assertThatThrownBy(() -> dying.apply(ACME).awaitReady(LIMIT)).isNotNull();
         }
         world.time().advance(UnderWorld.LEASE_LASTS);
+        return world;
+    }
+
+    /** Refuses the Secret by its name, since concurrent steps make the numbers of writes differ between runs. */
+    private static UnderWorld createdWithoutLastKey() {
+        UnderWorld world = SharingWorld.open();
+        world.admit(
+                written -> {
+                    if (written.id().equals(LAST_KEY)) {
+                        throw new HcpException(ErrorKind.BLOCKED, "exceeded quota", "raise it");
+                    }
+                    return written;
+                },
+                true);
+        try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
+            assertThatThrownBy(() -> hcp.apply(ACME).awaitReady(LIMIT)).hasMessageContaining("exceeded quota");
+        }
+        assertThat(world.objects())
+                .containsKeys("Secret acme-ca", "Secret acme-proxy")
+                .doesNotContainKey(LAST_KEY);
         return world;
     }
 
