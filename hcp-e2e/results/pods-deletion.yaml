@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "c08e5fbd"
-inputs: "63dcc0a9584bfbaf"
+commit: "31f006fe"
+inputs: "1464867c2468acb7"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 90
+seconds: 107
 figures:
-- "deleting a tenant took 1.06 times as long as killing its pods"
+- "deleting a tenant took 0.92 times as long as killing its pods"
 problems: []
