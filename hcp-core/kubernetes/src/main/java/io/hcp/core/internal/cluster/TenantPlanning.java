@@ -152,12 +152,14 @@ record TenantPlanning(
      * {@link TenantResourceClient} returns that spec in place of the stored one.
      *
      * @param adjust changes the pending rotation and upgrade
-     * @return empty if the plan would be blocked, or would contain only steps that wait
+     * @return empty if the spec has been edited meanwhile, or if the plan would be blocked or would contain only steps
+     *     that wait
      */
     Optional<ClusterPlan> toFallbackSpec(UnaryOperator<RequestedChanges> adjust) {
         StoredTenant stored = reader.read();
+        // An edit ends the fallback, so the read may have returned a spec that was never validated.
         return stored.resource()
-                .filter(tenant -> isSafeFallback(tenant, stored))
+                .filter(tenant -> resource.refusal().isPresent() && isSafeFallback(tenant, stored))
                 .filter(tenant -> OpenAdoption.of(stored).stream()
                         .allMatch(open -> open.stage() == AdoptionStage.ADOPTED
                                 && open.lacksKeys().isEmpty()))
