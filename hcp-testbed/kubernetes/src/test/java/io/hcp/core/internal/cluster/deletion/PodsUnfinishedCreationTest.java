@@ -8,6 +8,7 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.KeyRange;
 import io.hcp.api.model.DeletionPolicy;
+import io.hcp.api.model.Rotation;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotKey;
@@ -29,6 +30,7 @@ class PodsUnfinishedCreationTest {
     private static final String ID = "t234bcdfghjkmnpq";
     private static final String TENANT = "TenantControlPlane acme";
     private static final String LAST_KEY = "Secret acme-sa";
+    private static final String ROTATED_KEYS = "Secret acme.generations";
     private static final TenantControlPlane ACME = SharingWorld.tenant("acme", ID)
             .withKubernetes(kubernetes -> kubernetes.encryptionAtRest(encryption -> {}))
             .withLifecycle(lifecycle -> lifecycle
@@ -81,12 +83,16 @@ class PodsUnfinishedCreationTest {
                 "Secret acme-encryption-",
                 "Secret acme-apiserver",
                 "Secret acme-controller-manager",
-                "Secret acme.startup-"
+                "Secret acme.startup-",
+                ROTATED_KEYS
             })
     void delete_tenantHasLostEverythingButSomeKeys_keepsThemAtEveryAttempt(String kept) {
         UnderWorld world = SharingWorld.open();
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
             hcp.apply(ACME).awaitReady(LIMIT);
+            if (kept.equals(ROTATED_KEYS)) {
+                hcp.rotations().start("acme", Rotation.revoking()).await(LIMIT);
+            }
         }
         List<String> secrets = world.objects().keySet().stream()
                 .filter(id -> id.startsWith("Secret acme"))
