@@ -1,19 +1,16 @@
 package io.hcp.core.internal.cluster.etcd;
 
-import io.hcp.api.error.ErrorKind;
-import io.hcp.api.error.HcpException;
 import io.hcp.core.internal.blueprint.PodTopology;
 import io.hcp.core.internal.cluster.form.ClusterObject;
-import io.hcp.core.internal.cluster.form.Kind;
 import io.hcp.core.internal.cluster.members.EtcdRoll;
 import io.hcp.core.internal.cluster.members.MemberContext;
 import io.hcp.core.internal.cluster.members.MemberJoin;
 import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.core.internal.cluster.members.StatefulSetRemoval;
 import io.hcp.core.internal.cluster.plan.StepIds;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rollout.ImageTrial;
-import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.state.TenantWorkloads;
 import io.hcp.core.internal.cluster.status.StatusWriter;
@@ -55,16 +52,7 @@ public record EtcdSteps(
     ClusterStep removeSeeded(ObservedMembers members) {
         return ClusterStep.of("remove etcd StatefulSet", Duration.ofSeconds(2), context -> {
             ClusterObject set = members.set().object();
-            workloads
-                    .objects()
-                    .orphanAll(
-                            context.lease(),
-                            Kind.STATEFUL_SET,
-                            workloads.names().labels());
-            if (!workloads.objects().awaitEnd(set, WorkloadWatch.LIMIT)) {
-                throw new HcpException(
-                        ErrorKind.TIMEOUT, set + " still exists after " + WorkloadWatch.LIMIT, "check its finalizers");
-            }
+            StatefulSetRemoval.keepingPods(workloads, context.lease(), members.set());
             starter.cache().refresh(set);
             workloads.members().stream()
                     .filter(pod -> ObservedMembers.isSeeded(pod) && !pod.isReady())

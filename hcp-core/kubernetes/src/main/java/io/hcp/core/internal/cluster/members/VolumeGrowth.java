@@ -262,15 +262,7 @@ public record VolumeGrowth(TenantWorkloads workloads, Time time, String sizeFiel
         void recreate(StatefulSetView set, ClusterObject rendered) {
             ClusterObject next = successor(set, rendered);
             callbacks.beforeDeletion().run();
-            workloads
-                    .objects()
-                    .orphanAll(lease, Kind.STATEFUL_SET, workloads.names().labels());
-            if (!workloads.objects().awaitEnd(set.object(), WorkloadWatch.LIMIT)) {
-                throw new HcpException(
-                        ErrorKind.TIMEOUT,
-                        set.object() + " still exists after " + WorkloadWatch.LIMIT,
-                        "check its finalizers");
-            }
+            StatefulSetRemoval.keepingPods(workloads, lease, set);
             callbacks.create().accept(next);
         }
 

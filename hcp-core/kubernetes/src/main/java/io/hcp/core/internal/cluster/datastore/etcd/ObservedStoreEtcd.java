@@ -49,9 +49,10 @@ record ObservedStoreEtcd(
                         .orElse(List.of()));
     }
 
-    /** Returns whether a pod still has the template with which a new etcd starts, and so refuses tenants. */
+    /** Returns whether a pod or the StatefulSet has the template with which a new etcd starts, which refuses tenants. */
     boolean isClosed() {
-        return pods.stream().anyMatch(ObservedMembers::isSeeded);
+        return pods.stream().anyMatch(ObservedMembers::isSeeded)
+                || members.filter(ObservedMembers::isSeeded).isPresent();
     }
 
     boolean hasQuorum() {

@@ -11,6 +11,7 @@ import io.hcp.core.internal.cluster.members.EtcdRoll;
 import io.hcp.core.internal.cluster.members.MemberJoin;
 import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.members.QuorumRecovery;
+import io.hcp.core.internal.cluster.members.StatefulSetRemoval;
 import io.hcp.core.internal.cluster.members.VolumeGrowth;
 import io.hcp.core.internal.cluster.record.TenantResource;
 import io.hcp.core.internal.cluster.rollout.WorkloadWatch;
@@ -19,6 +20,7 @@ import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.datastore.EtcdSpace;
 import io.hcp.core.internal.spec.value.EtcdQuota;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,22 +52,37 @@ record StoreEtcdSteps(
     /** Replaces the pods that have started a new etcd. No tenant can use them, so they all restart at once. */
     @CanIgnoreReturnValue
     String openToTenants() {
-        List<PodView> closed = context.workloads().members().stream()
-                .filter(ObservedMembers::isSeeded)
-                .toList();
-        if (!closed.isEmpty()) {
+        if (seededSet().isPresent() || !closedMembers().isEmpty()) {
             ClusterObject statefulSet = context.statefulSet();
-            context.apply(statefulSet);
-            roll.watch()
-                    .awaitEtcd(
-                            statefulSet,
-                            StatefulSetView::isObserved,
-                            roll.watch().deadline());
+            applyWithoutSeed(statefulSet);
+            List<PodView> closed = closedMembers();
             closed.forEach(pod -> roll.deletePod(context.lease(), pod));
             closed.forEach(pod -> context.workloads().objects().awaitEnd(pod.object(), WorkloadWatch.LIMIT));
             EmptyStore.awaitMembers(roll.watch(), statefulSet);
         }
         return "etcd admits tenants";
+    }
+
+    /** An apply does not remove the init container from a StatefulSet that a backup tool has created and so owns. */
+    private void applyWithoutSeed(ClusterObject statefulSet) {
+        context.apply(statefulSet);
+        seededSet().ifPresent(fromBackup -> {
+            StatefulSetRemoval.keepingPods(context.workloads(), context.lease(), fromBackup);
+            context.apply(statefulSet);
+        });
+        roll.watch()
+                .awaitEtcd(
+                        statefulSet, StatefulSetView::isObserved, roll.watch().deadline());
+    }
+
+    private Optional<StatefulSetView> seededSet() {
+        return context.workloads().etcd().filter(set -> new ObservedMembers(set).isSeeded());
+    }
+
+    private List<PodView> closedMembers() {
+        return context.workloads().members().stream()
+                .filter(ObservedMembers::isSeeded)
+                .toList();
     }
 
     String recover(String claim) {
