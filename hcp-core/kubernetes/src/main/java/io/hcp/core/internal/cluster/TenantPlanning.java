@@ -132,8 +132,14 @@ record TenantPlanning(
                 .map(open -> open.stage() == AdoptionStage.ADOPTED && !deleting
                         ? toSpec(PlanKind.RECONCILE, tenant.desiredSpec(), stored)
                         : adopter.toReconcile(open))
-                .orElseGet(() ->
-                        deleting ? toDelete() : toSpec(PlanKind.RECONCILE, tenant.desiredSpec(), inspected(stored)));
+                .orElseGet(() -> deleting ? toDelete() : toStoredSpec(inspected(stored)));
+    }
+
+    private ClusterPlan toStoredSpec(StoredTenant stored) {
+        return toSpec(
+                PlanKind.RECONCILE,
+                stored.resource().orElseGet(resource::require).desiredSpec(),
+                stored);
     }
     /** Returns the plan that a reconcile would execute if the key rotation {@code state} were started. */
     Plan withRotation(StoredTenant stored, RotationState state) {
