@@ -4,6 +4,7 @@ import io.hcp.api.model.AddonsProfile;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.NetworkProfile;
 import io.hcp.api.model.TenantControlPlane;
+import io.hcp.core.internal.spec.value.NodeProxy;
 import java.util.Optional;
 
 /**
@@ -22,11 +23,30 @@ public final class AssignedEndpoint {
      * @return false if another client has changed the spec
      */
     public static boolean isSame(TenantControlPlane found, TenantControlPlane planned) {
-        return found.withLabels(planned.labels())
-                .withAnnotations(planned.annotations())
-                .withNetworkProfile(unpinned(found.networkProfile(), planned.networkProfile()))
-                .withAddons(unpinned(found.addons(), planned.addons()))
-                .equals(planned);
+        return !hasOtherChosenName(found, planned)
+                && found.withLabels(planned.labels())
+                        .withAnnotations(planned.annotations())
+                        .withNetworkProfile(unpinned(found.networkProfile(), planned.networkProfile()))
+                        .withAddons(unpinned(found.addons(), planned.addons()))
+                        .equals(planned);
+    }
+
+    /** Returns whether a hostname differs that only the user can have changed, because no load balancer assigns it. */
+    private static boolean hasOtherChosenName(TenantControlPlane found, TenantControlPlane planned) {
+        NetworkProfile network = planned.networkProfile();
+        boolean isChosen = network.isRoutedByName()
+                || network.address()
+                        .filter(address -> !NodeProxy.isForBalancer(address))
+                        .isPresent();
+        return (isChosen && areSetAndDiffer(found.networkProfile().hostname(), network.hostname()))
+                || (network.isRoutedByName()
+                        && areSetAndDiffer(
+                                found.addons().konnectivityHostname(),
+                                planned.addons().konnectivityHostname()));
+    }
+
+    private static boolean areSetAndDiffer(Optional<String> one, Optional<String> other) {
+        return one.isPresent() && other.isPresent() && !one.equals(other);
     }
 
     /**
