@@ -132,8 +132,8 @@ public record TenantSecrets(TenantNames names, Map<String, ClusterObject> secret
     }
 
     /**
-     * Returns whether a Secret exists that holds an encryption key, rotated keys, or a component's copy of a key. Such a
-     * Secret shows that all CAs once existed.
+     * Returns whether a Secret exists that holds an encryption key, rotated keys, or a component's copy of a key. Outside
+     * a restore, such a Secret shows that all CAs once existed.
      */
     public boolean hasKeysCreatedAfterCas() {
         return !encryptionKeys().isEmpty()

@@ -1,17 +1,21 @@
 package io.hcp.core.internal.cluster.datastore;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.gateway.ClusterObjects;
 import io.hcp.core.internal.cluster.members.ObservedMembers;
 import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.gateway.Lease;
 import io.hcp.testbed.fake.FakeUnderCluster;
 import io.hcp.testbed.fake.UnderWorld;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("data-safety")
 class PodsManagedEtcdBackupTest extends ManagedEtcdPods {
     private static final String SET = "StatefulSet shared--etcd";
+    private static final String SEED = "Secret shared--etcd-seed";
+    private static final String CA = "Secret shared--etcd-ca";
+
+    private final Map<String, ClusterObject> backups = new HashMap<>();
 
     @ParameterizedTest
     @CsvSource({"1, BACKGROUND", "3, BACKGROUND", "1, ORPHAN", "3, ORPHAN"})
@@ -40,13 +48,63 @@ class PodsManagedEtcdBackupTest extends ManagedEtcdPods {
         do {
             restoreStatefulSet(3, DeletionPropagation.BACKGROUND);
             killed = killAfter(++write, hcp -> hcp.sharedDataStores().apply(store(3)));
-            world.time().advance(Duration.ofMinutes(1)); // A pod that the last write has deleted starts by itself.
 
             apply(store(3));
 
+            world.time().advance(Duration.ofMinutes(1)); // If only a pod's start was left, the apply had nothing to do.
             assertRepaired(3);
         } while (killed);
         assertThat(write).isGreaterThan(5);
+    }
+
+    @Test
+    void apply_specHasMoreMembersThanTheBackup_addsThemAfterTheReplacement() {
+        restoreStatefulSet(1, DeletionPropagation.BACKGROUND);
+
+        apply(store(3));
+
+        assertRepaired(3);
+    }
+
+    @ParameterizedTest
+    @Tag("remedy")
+    @CsvSource({"false, are lost or were replaced", "true, has started on empty volumes"})
+    void apply_volumesAreLostToo_admitsNoTenantToTheEmptyEtcd(boolean isStatusLost, String problem) {
+        restoreStatefulSet(1, DeletionPropagation.BACKGROUND);
+        restore(SEED);
+        loseVolume(0);
+        if (isStatusLost) {
+            loseRecordedVolumes();
+        }
+
+        assertThatThrownBy(() -> apply(store(1)))
+                .hasMessageContaining(problem)
+                .hasMessageContaining("hcp.io/etcd-phase=Discarded");
+        assertThat(members()).isNotEmpty().allMatch(ObservedMembers::isSeeded);
+
+        annotate(CA, "hcp.io/etcd-phase", "Discarded");
+        apply(store(1));
+        assertSettled(store(1));
+        assertThat(etcd().users()).containsOnlyKeys("root");
+    }
+
+    @Test
+    @Tag("remedy")
+    void apply_backupIsFromTheStartAfterADiscard_deletesNoData() {
+        restoreStatefulSet(1, DeletionPropagation.BACKGROUND);
+        annotate(CA, "hcp.io/etcd-phase", "Discarded");
+        loseRecordedVolumes();
+
+        assertThatThrownBy(() -> apply(store(1))).hasMessageContaining("hcp.io/etcd-phase=Serving");
+
+        annotate(CA, "hcp.io/etcd-phase", "Serving");
+        apply(store(1));
+        assertRepaired(1);
+    }
+
+    private void loseRecordedVolumes() {
+        asBackupTool((objects, lease) ->
+                objects.replaceStatus(lease, object("DataStore shared").with(null, "status", "volumes")));
     }
 
     private void assertRepaired(int members) {
@@ -58,29 +116,32 @@ class PodsManagedEtcdBackupTest extends ManagedEtcdPods {
 
     private void restoreStatefulSet(int members, DeletionPropagation propagation) {
         world = new UnderWorld();
-        ClusterObject backup = createAndBackUp(members);
+        backups.clear();
+        world.admit(this::backUpDuringTheFirstStart, true);
+        apply(store(members));
         create(ACME);
         write(ACME, "one");
         world.destroy(SET, propagation);
-        try (FakeUnderCluster tool = world.open();
-                Lease lease = tool.acquire("kubectl")) {
-            tool.objects().create(lease, backup);
-        }
+        restore(SET);
         world.time().advance(Duration.ofMinutes(1));
     }
 
-    private ClusterObject createAndBackUp(int members) {
-        List<ClusterObject> seeded = new ArrayList<>();
-        world.admit(
-                written -> {
-                    if (written.id().equals(SET) && isSeeded(written)) {
-                        seeded.add(written);
-                    }
-                    return written;
-                },
-                true);
-        apply(store(members));
-        return seeded.get(0);
+    private ClusterObject backUpDuringTheFirstStart(ClusterObject written) {
+        if (written.id().equals(SEED) || (written.id().equals(SET) && isSeeded(written))) {
+            backups.putIfAbsent(written.id(), written);
+        }
+        return written;
+    }
+
+    private void restore(String id) {
+        asBackupTool((objects, lease) -> objects.create(lease, Objects.requireNonNull(backups.get(id), id)));
+    }
+
+    private void asBackupTool(BiConsumer<ClusterObjects, Lease> request) {
+        try (FakeUnderCluster tool = world.open();
+                Lease lease = tool.acquire("kubectl")) {
+            request.accept(tool.objects(), lease);
+        }
     }
 
     private static boolean isSeeded(ClusterObject set) {

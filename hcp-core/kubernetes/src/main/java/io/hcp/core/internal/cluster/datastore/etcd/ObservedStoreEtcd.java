@@ -49,7 +49,7 @@ record ObservedStoreEtcd(
                         .orElse(List.of()));
     }
 
-    /** Returns whether a pod or the StatefulSet has the template with which a new etcd starts, which refuses tenants. */
+    /** Returns whether a pod or the StatefulSet has the temporary first-start template, which refuses tenants. */
     boolean isClosed() {
         return pods.stream().anyMatch(ObservedMembers::isSeeded)
                 || members.filter(ObservedMembers::isSeeded).isPresent();
@@ -70,7 +70,14 @@ record ObservedStoreEtcd(
     boolean hasNoData() {
         return volumes.isEmpty()
                 || volumes.areAllReplaced()
-                || (volumes.recorded().isEmpty()
-                        && members.filter(ObservedMembers::isSeeded).isPresent());
+                || (volumes.recorded().isEmpty() && haveAllVolumesBeenSeeded());
+    }
+
+    /** The template alone proves nothing, since it may come from a backup. Its pods start only on empty volumes. */
+    private boolean haveAllVolumesBeenSeeded() {
+        return pods.stream()
+                        .filter(pod -> ObservedMembers.isSeeded(pod) && pod.isReady())
+                        .count()
+                == volumes.uids().size();
     }
 }

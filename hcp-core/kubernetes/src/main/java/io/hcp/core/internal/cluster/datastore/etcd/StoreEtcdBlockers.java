@@ -55,7 +55,7 @@ record StoreEtcdBlockers(TenantNames names, ObservedStoreEtcd observed) {
                                 volumes.preexisting().get(0))));
     }
 
-    private Obstacle allLost() {
+    Obstacle allLost() {
         String adopt = observed.volumes().isEmpty()
                 ? ""
                 : "if a backup has restored the volumes with their data, run kubectl patch " + names.resource()
@@ -64,6 +64,15 @@ record StoreEtcdBlockers(TenantNames names, ObservedStoreEtcd observed) {
                 ErrorKind.BLOCKED,
                 "all volumes of datastore \"%s\" are lost or were replaced".formatted(store()),
                 adopt + "restore a snapshot of the datastore; or start an empty etcd, and restore each tenant: "
+                        + annotate(EtcdState.Phase.DISCARDED));
+    }
+
+    Obstacle startedEmpty() {
+        return new Obstacle(
+                ErrorKind.BLOCKED,
+                "the etcd of datastore \"%s\" has started on empty volumes, from a StatefulSet of a backup"
+                        .formatted(store()),
+                "restore a snapshot of the datastore; or start an empty etcd, and restore each tenant: "
                         + annotate(EtcdState.Phase.DISCARDED));
     }
 

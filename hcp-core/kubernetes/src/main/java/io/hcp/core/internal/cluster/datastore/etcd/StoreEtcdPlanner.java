@@ -64,20 +64,29 @@ record StoreEtcdPlanner(TenantNames names, ManagedEtcdSpec spec, boolean hasTena
                         .interrupting(hasTenants)
                         .losing(when(!observed.hasNoData(), "the existing volumes are deleted")),
                 "etcd " + spec.version() + " starts empty");
-        admitTenants(steps, hasTenants);
+        admitTenants(steps, run -> run.openToTenants(desired()));
         return Optional.empty();
     }
 
-    private void admitTenants(StepList<StoreStep> steps, boolean interrupts) {
+    private void admitTenants(StepList<StoreStep> steps, Function<StoreEtcdSteps, String> action) {
         steps.add(
-                step("admit tenants", StoreEtcdSteps::openToTenants).interrupting(interrupts),
+                step("admit tenants", action).interrupting(hasTenants),
                 "a new etcd refuses tenants until its members have restarted");
     }
 
     /** Adds the steps for an etcd that has served, up to the first blocker, which it returns. */
     private Optional<Obstacle> change(StepList<StoreStep> steps, StoreEtcdBlockers blockers) {
         if (observed.isClosed()) {
-            admitTenants(steps, hasTenants);
+            VolumeClaims volumes = observed.volumes();
+            if (volumes.isEmpty() || volumes.areAllReplaced()) {
+                return Optional.of(blockers.allLost());
+            }
+            admitTenants(steps, run -> {
+                if (run.hasStartedEmpty()) {
+                    throw blockers.startedEmpty().asException();
+                }
+                return run.openToTenants(Math.min(volumes.members(), desired()));
+            });
         }
         if (ObservedMembers.isRecovery(observed.volumes(), observed.members(), desired())) {
             String claim = observed.volumes().survivor().orElseThrow();

@@ -46,7 +46,7 @@ record StoreEtcdRun(StoreEtcdSteps steps, boolean hasTenants) {
         EmptyStore.requireRemovable(context.workloads(), context.lease());
         context.record(state -> state.with(EtcdState.Phase.RESTORING));
         steps.empty().start(fill, state -> state.restoredBy(id));
-        steps.openToTenants();
+        steps.openToTenants(context.members());
         if (context.workloads().readyMembers().size() == context.members()) {
             convergeOrWarn();
         }

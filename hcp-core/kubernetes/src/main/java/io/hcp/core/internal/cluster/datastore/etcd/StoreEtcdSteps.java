@@ -51,9 +51,9 @@ record StoreEtcdSteps(
 
     /** Replaces the pods that have started a new etcd. No tenant can use them, so they all restart at once. */
     @CanIgnoreReturnValue
-    String openToTenants() {
+    String openToTenants(int members) {
         if (seededSet().isPresent() || !closedMembers().isEmpty()) {
-            ClusterObject statefulSet = context.statefulSet();
+            ClusterObject statefulSet = Models.tree(context.etcd(members).statefulSet());
             applyWithoutSeed(statefulSet);
             List<PodView> closed = closedMembers();
             closed.forEach(pod -> roll.deletePod(context.lease(), pod));
@@ -63,7 +63,18 @@ record StoreEtcdSteps(
         return "etcd admits tenants";
     }
 
-    /** An apply does not remove the init container from a StatefulSet that a backup tool has created and so owns. */
+    /**
+     * Returns whether pods with the first-start template serve an etcd without authentication. They do if a backup has
+     * brought back that template, and the volumes were empty.
+     */
+    boolean hasStartedEmpty() {
+        List<PodView> ready = closedMembers().stream().filter(PodView::isReady).toList();
+        return !ready.isEmpty()
+                && !roll.connections()
+                        .query(ready, (etcd, endpoints) -> etcd.auth().isEnabled());
+    }
+
+    /** Recreates the StatefulSet if the apply leaves the init container, because a backup tool owns that field. */
     private void applyWithoutSeed(ClusterObject statefulSet) {
         context.apply(statefulSet);
         seededSet().ifPresent(fromBackup -> {
