@@ -55,7 +55,7 @@ public record ObservedMembers(StatefulSetView set) {
         return set.template().mentions(PodTopology.FOUNDERS);
     }
 
-    /** Returns whether the StatefulSet has the temporary template of a restore, as in a backup from that moment. */
+    /** Returns whether the StatefulSet has the temporary template that seeds empty volumes, as in a backup. */
     public boolean isSeeded() {
         return isSeeded(set.template());
     }

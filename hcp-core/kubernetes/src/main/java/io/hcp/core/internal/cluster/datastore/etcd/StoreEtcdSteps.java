@@ -20,7 +20,6 @@ import io.hcp.core.internal.cluster.view.StatefulSetView;
 import io.hcp.core.internal.datastore.EtcdSpace;
 import io.hcp.core.internal.spec.value.EtcdQuota;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,14 +51,18 @@ record StoreEtcdSteps(
     /** Replaces the pods that have started a new etcd. No tenant can use them, so they all restart at once. */
     @CanIgnoreReturnValue
     String openToTenants(int members) {
-        if (seededSet().isPresent() || !closedMembers().isEmpty()) {
-            ClusterObject statefulSet = Models.tree(context.etcd(members).statefulSet());
-            applyWithoutSeed(statefulSet);
-            List<PodView> closed = closedMembers();
-            closed.forEach(pod -> roll.deletePod(context.lease(), pod));
-            closed.forEach(pod -> context.workloads().objects().awaitEnd(pod.object(), WorkloadWatch.LIMIT));
-            EmptyStore.awaitMembers(roll.watch(), statefulSet);
+        ClusterObject statefulSet = Models.tree(context.etcd(members).statefulSet());
+        List<PodView> closed = closedMembers();
+        StatefulSetView applied = applyAndAwaitObserved(statefulSet);
+        if (new ObservedMembers(applied).isSeeded()) {
+            // The apply has left the init container, because a backup tool owns that field.
+            StatefulSetRemoval.keepingPods(context.workloads(), context.lease(), applied);
+            applyAndAwaitObserved(statefulSet);
+            closed = closedMembers();
         }
+        closed.forEach(pod -> roll.deletePod(context.lease(), pod));
+        closed.forEach(pod -> context.workloads().objects().awaitEnd(pod.object(), WorkloadWatch.LIMIT));
+        EmptyStore.awaitMembers(roll.watch(), statefulSet);
         return "etcd admits tenants";
     }
 
@@ -74,20 +77,12 @@ record StoreEtcdSteps(
                         .query(ready, (etcd, endpoints) -> etcd.auth().isEnabled());
     }
 
-    /** Recreates the StatefulSet if the apply leaves the init container, because a backup tool owns that field. */
-    private void applyWithoutSeed(ClusterObject statefulSet) {
+    @CanIgnoreReturnValue
+    private StatefulSetView applyAndAwaitObserved(ClusterObject statefulSet) {
         context.apply(statefulSet);
-        seededSet().ifPresent(fromBackup -> {
-            StatefulSetRemoval.keepingPods(context.workloads(), context.lease(), fromBackup);
-            context.apply(statefulSet);
-        });
-        roll.watch()
+        return roll.watch()
                 .awaitEtcd(
                         statefulSet, StatefulSetView::isObserved, roll.watch().deadline());
-    }
-
-    private Optional<StatefulSetView> seededSet() {
-        return context.workloads().etcd().filter(set -> new ObservedMembers(set).isSeeded());
     }
 
     private List<PodView> closedMembers() {
