@@ -38,15 +38,8 @@ public final class AssignedEndpoint {
                 || network.address()
                         .filter(address -> !NodeProxy.isForBalancer(address))
                         .isPresent();
-        return (isChosen && areSetAndDiffer(found.networkProfile().hostname(), network.hostname()))
-                || (network.isRoutedByName()
-                        && areSetAndDiffer(
-                                found.addons().konnectivityHostname(),
-                                planned.addons().konnectivityHostname()));
-    }
-
-    private static boolean areSetAndDiffer(Optional<String> one, Optional<String> other) {
-        return one.isPresent() && other.isPresent() && !one.equals(other);
+        Optional<String> name = found.networkProfile().hostname();
+        return isChosen && name.isPresent() && network.hostname().isPresent() && !name.equals(network.hostname());
     }
 
     /**

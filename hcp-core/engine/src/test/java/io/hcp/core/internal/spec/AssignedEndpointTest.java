@@ -34,14 +34,6 @@ class AssignedEndpointTest {
                 .isFalse();
     }
 
-    @Test
-    void isSame_userHasChangedARoutedKonnectivityHostname_isFalse() {
-        assertThat(AssignedEndpoint.isSame(
-                        ROUTED.withAddons(ROUTED.addons().withKonnectivityHostname("b.example.com")),
-                        ROUTED.withAddons(ROUTED.addons().withKonnectivityHostname("a.example.com"))))
-                .isFalse();
-    }
-
     private static TenantControlPlane named(TenantControlPlane tenant, String hostname) {
         return tenant.withNetworkProfile(tenant.networkProfile().withHostname(hostname));
     }
