@@ -102,6 +102,25 @@ class PodsManagedEtcdBackupTest extends ManagedEtcdPods {
         assertRepaired(1);
     }
 
+    /** Pods that have not started look the same as those of a backup, so only the user can tell. */
+    @Test
+    @Tag("remedy")
+    void apply_emptyEtcdDidNotStartAfterADiscard_asksToDeleteItsVolumes() {
+        begin(1);
+        loseVolume(0);
+        annotate(CA, "hcp.io/etcd-phase", "Discarded");
+        world.breakPods(pod -> pod.name().equals("shared--etcd-0"));
+        assertThatThrownBy(() -> apply(store(1))).hasMessageContaining("was not ready");
+
+        assertThatThrownBy(() -> apply(store(1))).hasMessageContaining("did not finish, delete its StatefulSet");
+
+        world.breakPods(pod -> false);
+        world.destroy(SET);
+        loseVolume(0);
+        apply(store(1));
+        assertSettled(store(1));
+    }
+
     private void loseRecordedVolumes() {
         asBackupTool((objects, lease) ->
                 objects.replaceStatus(lease, object("DataStore shared").with(null, "status", "volumes")));

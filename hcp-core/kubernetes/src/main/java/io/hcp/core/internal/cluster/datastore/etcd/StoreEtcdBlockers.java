@@ -28,7 +28,8 @@ record StoreEtcdBlockers(TenantNames names, ObservedStoreEtcd observed) {
                         !observed.hasNoData(),
                         ErrorKind.BLOCKED,
                         "datastore \"%s\" is marked as discarded, but its volumes may have data".formatted(store()),
-                        "to give up that data, delete its StatefulSet and PersistentVolumeClaims; to keep it: "
+                        "to give up that data, or if the start of the empty etcd did not finish, delete its StatefulSet and"
+                                + " PersistentVolumeClaims; to keep data that tenants have written: "
                                 + annotate(EtcdState.Phase.SERVING));
         };
     }
