@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "6cb890de"
-inputs: "531c4bfe97550a09"
-date: "2027-01-01"
-hardware: "2 cores, 24 GiB"
-seconds: 722
+commit: "4c7c948e"
+inputs: "2726275ad8d03a23"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 645
 figures:
-- "the cluster started in 46.6 s with cached images; 40 pods ran on 4 nodes for 10\
-  \ minutes with 0 restarts; 119 of 119 requests succeeded; removing the cluster took\
-  \ 3.0 s and left nothing behind"
+- "the cluster started in 11.0 s with cached images; 40 pods ran on 4 nodes for 10\
+  \ minutes with 0 restarts; 120 of 120 requests succeeded; removing the cluster took\
+  \ 1.4 s and left nothing behind"
 problems: []
