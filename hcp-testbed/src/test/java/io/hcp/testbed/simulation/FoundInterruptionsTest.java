@@ -224,7 +224,7 @@ class FoundInterruptionsTest {
     }
 
     @Test
-    void adoption_rejectedSpecIsEditedWhileTheFallbackIsPlanned_staysUnencrypted() {
+    void adoption_rejectedSpecIsEditedWhileTheFallbackIsPlanned_violatesNoInvariant() {
         assertThat(
                         run(
                                 "1306634423,ADOPTED,SNAPSHOT,APPLY:5788:1000,KUBECTL_EDIT_OBJECT:1485:300,CHANGE_FEATURE:8381:8000,CHANGE_FEATURE:7664:0,KUBECTL_APPLY:5344:3000,RESTART_CONTAINER:3908:3000,TENANT_FROM_BACKUP:8137:0,CHANGE_DATA_STORE:6013:8000,KUBECTL_APPLY:3591:300,KUBECTL_APPLY:6786:3000,FAULT:1096:20000,UPDATE:8116:8000,DELETE:7967:300"))
