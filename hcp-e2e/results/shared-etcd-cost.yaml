@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "6100efce"
-inputs: "dbb45b183c48f498"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 255
+commit: "85611e8c"
+inputs: "d0a705af60a0c499"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 251
 figures:
-- "per idle tenant, a shared etcd used 5.2 mCPU and 18.9 MiB, and a dedicated etcd\
-  \ 12.6 mCPU and 48.9 MiB"
+- "per idle tenant, a shared etcd used 5.6 mCPU and 18.6 MiB, and a dedicated etcd\
+  \ 14.7 mCPU and 48.8 MiB"
 problems: []
