@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "447abe25"
-inputs: "ebe9a65e9e94743f"
+commit: "7b558887"
+inputs: "4032dc9ffd2f92a8"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 225
+seconds: 243
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\
