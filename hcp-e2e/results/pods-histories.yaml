@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "cd13e82b"
-inputs: "26bbe6874e5b3ec6"
+commit: "df2b6515"
+inputs: "9a354c45d4a43bc4"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 90
+seconds: 111
 figures:
 - "finishing and rolling back a rotation were both checked after a kill at each of\
   \ 136 writes"
