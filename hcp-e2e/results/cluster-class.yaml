@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "a2e451c0"
-inputs: "0249ccfac4f22800"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 351
+commit: "85efe91d"
+inputs: "f1fe840f5fade489"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 292
 figures:
 - "the topology scaled the workers and upgraded 1.35.4 to 1.36.3, and a MachineHealthCheck\
   \ replaced a killed machine"
