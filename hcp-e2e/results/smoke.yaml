@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "2060b853"
-inputs: "133b174283d46224"
+commit: "4a16f373"
+inputs: "4ce4b700e33ad942"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 183
+seconds: 276
 figures:
-- "during the rollout, 0 of 341 requests failed on new connections and 0 of 341 on\
-  \ long-lived ones (2 declined and sent again)"
-- "all 36 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 441 requests failed on new connections and 0 of 441 on\
+  \ long-lived ones (3 declined and sent again)"
+- "all 46 acknowledged writes were stored and reached all watches"
 problems: []
