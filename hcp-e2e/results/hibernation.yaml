@@ -1,20 +1,20 @@
 ---
 outcome: "PASSED"
-commit: "a8a811b1"
-inputs: "3045ec8830a3a8e5"
+commit: "09d8a5b0"
+inputs: "660554f8bc0be7cf"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 1402
+seconds: 1536
 figures:
-- "with its own etcd and a sleep of 675 s, the API answered after 10 s, a new pod\
-  \ ran after 12 s, and `exec` worked after 19 s; no pod was replaced, no node is\
-  \ tainted, and none of 86 writes was lost"
+- "with its own etcd and a sleep of 675 s, the API answered after 13 s, a new pod\
+  \ ran after 39 s, and `exec` worked after 75 s; no pod was replaced, no node is\
+  \ tainted, and none of 308 writes was lost"
 - "for six minutes after that wake, no pod was replaced, no node was tainted, and\
   \ `exec` worked on both nodes"
-- "with a shared etcd and a sleep of 75 s, the API answered after 5 s, a new pod ran\
-  \ after 17 s, and `exec` worked after 6 s; no pod was replaced, no node is tainted,\
-  \ and none of 104 writes was lost"
-- "with PostgreSQL and a sleep of 75 s, the API answered after 9 s, a new pod ran\
-  \ after 29 s, and `exec` worked after 9 s; no pod was replaced, no node is tainted,\
-  \ and none of 136 writes was lost"
+- "with a shared etcd and a sleep of 75 s, the API answered after 11 s, a new pod\
+  \ ran after 41 s, and `exec` worked after 11 s; no pod was replaced, no node is\
+  \ tainted, and none of 184 writes was lost"
+- "with PostgreSQL and a sleep of 75 s, the API answered after 8 s, a new pod ran\
+  \ after 39 s, and `exec` worked after 9 s; no pod was replaced, no node is tainted,\
+  \ and none of 176 writes was lost"
 problems: []
