@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "d5a5d2ee"
-inputs: "e19097be704e6640"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 439
+commit: "dec9ac83"
+inputs: "a530bf146627bb39"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 334
 figures:
-- "after 8 kills the move finished, with all 1244 acknowledged writes"
+- "after 8 kills the move finished, with all 903 acknowledged writes"
 problems: []
