@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "6bfbf27d"
-inputs: "4dd02dd6b4e0e44a"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 565
+commit: "f17f552e"
+inputs: "5a8171d3f45f30e3"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 570
 figures:
 - "the operator adopted the tenant, handed it back unchanged, and adopted and confirmed\
   \ it"
