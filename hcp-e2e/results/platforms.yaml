@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "51fa8bee"
-inputs: "3348409970a133fb"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 633
+commit: "5a817ad5"
+inputs: "24d99904c1e50939"
+date: "2027-01-05"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 379
 figures:
 - "a node joined, and `exec` and DNS worked, on 8 of 8 imitated platforms"
 problems: []
