@@ -97,8 +97,8 @@ class PodsCrashE2E {
                 VICTIM,
                 "record description",
                 "create authorities",
+                "expose", // starts together with the CAs, so it can end before the key is created
                 "create encryption key",
-                "expose",
                 "issue certificates",
                 "start datastore",
                 "start control plane",
