@@ -1,10 +1,12 @@
 ---
-outcome: "FAILED"
-commit: "3d40e52f"
-inputs: "d8473217aed7c110"
+outcome: "PASSED"
+commit: "e700423c"
+inputs: "884b5b6b64af3c16"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 134
-figures: []
-problems:
-- "Failed: `everyStepClass`: [expose] expected: 137 but was: 0"
+seconds: 696
+figures:
+- "the JVM was killed at 29 kinds of step; the next JVM always resumed with the same\
+  \ CA and data, and deletion left nothing behind; 3003 keys of other tenants in a\
+  \ shared etcd were unchanged"
+problems: []
