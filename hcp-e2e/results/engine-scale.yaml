@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "0b94b384"
-inputs: "b2ee1c779129b982"
+commit: "28870082"
+inputs: "8af549d45fcb23b8"
 date: "2027-01-05"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 20
+seconds: 23
 figures:
-- "the last 500 of 2,000 tenants took 0.92 times as long to create as the first 500,\
-  \ and used 0.99 times the heap; planning an unchanged tenant took 0.399 ms (median;\
-  \ p99 of CPU time: 1.712 ms)"
+- "the last 500 of 2,000 tenants took 0.78 times as long to create as the first 500,\
+  \ and used 1.00 times the heap; planning an unchanged tenant took 0.656 ms (median;\
+  \ p99 of CPU time: 0.947 ms)"
 problems: []
