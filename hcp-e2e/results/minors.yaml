@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "187fa504"
-inputs: "e792a912819ca89d"
-date: "2027-01-04"
+commit: "1b91d568"
+inputs: "07a4411aa5a5c8bd"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 489
+seconds: 853
 figures:
 - "one tenant was upgraded from 1.34.4 to 1.37.2 and kept its CA and Secrets"
 problems: []
