@@ -1,22 +1,23 @@
 ---
 outcome: "MISSED_GOAL"
-commit: "d3961de0"
-inputs: "2af20585f4dc859a"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 1006
+commit: "1366d396"
+inputs: "4f1d61c95d9bbb98"
+date: "2027-01-06"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 722
 figures:
-- "idle: kubeadm 68 mCPU and 265 MiB, compact 43 mCPU and 184 MiB, standard 72 mCPU\
-  \ and 269 MiB, large 73 mCPU and 416 MiB"
-- "mixed: kubeadm took 22.2 to 31.3 s and 28.1 to 37.4 s of CPU, and its clients 9.5\
-  \ s; compact has 0.84 times its throughput with 1.28 times its CPU, standard has\
-  \ 1.07 times its throughput with 0.92 times its CPU, large has 1.15 times its throughput\
-  \ with 0.83 times its CPU"
-- "watched: kubeadm took 8.3 to 12.8 s and 10.5 to 16.2 s of CPU, and its clients\
-  \ 4.0 s; compact has 0.93 times its throughput with 1.16 times its CPU, standard\
-  \ has 1.34 times its throughput with 0.76 times its CPU, large has 1.51 times its\
-  \ throughput with 0.67 times its CPU"
+- "idle: kubeadm 48 mCPU and 271 MiB, compact 30 mCPU and 185 MiB, standard 49 mCPU\
+  \ and 266 MiB, large 50 mCPU and 416 MiB"
+- "mixed: kubeadm took 15.5 to 18.4 s and 20.3 to 24.0 s of CPU, and its clients 6.0\
+  \ s; compact has 0.78 times its throughput with 1.36 times its CPU, standard has\
+  \ 0.96 times its throughput with 1.05 times its CPU, large has 1.00 times its throughput\
+  \ with 0.95 times its CPU"
+- "watched: kubeadm took 5.5 to 6.9 s and 7.3 to 9.4 s of CPU, and its clients 2.5\
+  \ s; compact has 0.77 times its throughput with 1.38 times its CPU, standard has\
+  \ 0.94 times its throughput with 1.09 times its CPU, large has 1.05 times its throughput\
+  \ with 0.94 times its CPU"
 - "pods that became unready under load: none"
-- "in a rollout, of 60 quiet watches 60 listed again with compact, and 42 with standard"
+- "in a rollout, of 60 quiet watches 42 listed again with compact, and 43 with standard"
 problems:
-- "`profiles.goal-large-time-ratio` is 0.87, the goal is 0.869"
+- "`profiles.goal-large-time-ratio` is 1.00, the goal is 0.869"
+- "`profiles.goal-large-time-ratio` is 0.95, the goal is 0.869"
