@@ -1,13 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "ae4c9113"
-inputs: "fa32251b709dd36c"
-date: "2027-01-02"
-hardware: "2 cores (Intel Xeon Processor @ 2.00GHz), 24 GiB"
-seconds: 1156
+commit: "0431cf88"
+inputs: "70caaf3695eed956"
+date: "2027-01-06"
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 1033
 figures:
-- "on real faults fired TenantDown after 202 s, TenantEtcdMemberDown after 337 s,\
-  \ DataStoreDown after 339 s"
+- "on real faults fired TenantDown after 197 s, TenantEtcdMemberDown after 317 s,\
+  \ DataStoreDown after 323 s"
 - "all 49 queries of the dashboards returned data"
 - "the PodMonitor scraped all 9 components of a tenant through the operator"
 - "TenantSnapshotOverdue fired too, and the alerts of the tenants ended after the\
