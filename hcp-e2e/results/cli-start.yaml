@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "6ec62086"
-inputs: "58e2c2c5fa1d8128"
-date: "2027-01-05"
+commit: "29f42d36"
+inputs: "c88c8ff4298e2ec8"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 38
+seconds: 68
 figures:
-- "`hcp get` takes 1.13 s, 17.0 times as long as `kubectl get`, and 4.2 s the first\
-  \ time; `hcp --help` takes 0.38 s"
+- "`hcp get` takes 1.39 s, 17.5 times as long as `kubectl get`, and 6.5 s the first\
+  \ time; `hcp --help` takes 0.45 s"
 problems: []
