@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "12fe41f9"
-inputs: "8b4dcb63a42cf759"
-date: "2027-01-05"
+commit: "2351be00"
+inputs: "e5a55483d7c18f38"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 41
+seconds: 98
 figures:
 - "restoring one tenant's 1000 objects in an etcd with 3 members took 9 s; 2 other\
-  \ tenants made 1153 writes meanwhile, and none failed or was lost; a snapshot of\
+  \ tenants made 1232 writes meanwhile, and none failed or was lost; a snapshot of\
   \ the whole etcd was uploaded, downloaded and verified"
 problems: []
