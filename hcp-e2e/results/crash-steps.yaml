@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "d87ff504"
-inputs: "1a5a7194fbfbbcec"
-date: "2027-01-05"
+commit: "e124b25e"
+inputs: "32e1d88aeefe21c8"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 66
+seconds: 80
 figures:
 - "14 kinds of step were interrupted by 28 kills; the next JVM always resumed with\
   \ the same CA and data, and no process was orphaned"
