@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "f70f75a7"
-inputs: "75e118f1f12e77dd"
-date: "2027-01-05"
+commit: "2f4f931d"
+inputs: "feef13c621c5f74c"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 67
+seconds: 75
 figures:
 - "7 manifest changes were reconciled automatically; status and events matched the\
   \ golden file, and no event was duplicated"
