@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "92fdd5af"
-inputs: "2de42da89929ec61"
-date: "2027-01-05"
+commit: "e8c9a1e8"
+inputs: "a69dd2dc6718abdc"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 73
+seconds: 162
 figures:
 - "the API returned errors while PostgreSQL was frozen for 60 s; writes resumed 0.2\
-  \ s after that outage and 0.6 s after a crash; all 324 acknowledged objects were\
+  \ s after that outage and 0.8 s after a crash; all 370 acknowledged objects were\
   \ present"
 problems: []
