@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "290c13b7"
-inputs: "fd7936d0fd571282"
-date: "2027-01-05"
+commit: "c368a5b7"
+inputs: "b51fced24dc5773a"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 77
+seconds: 89
 figures:
 - "the next JVM resumed after each of 22 kills; 3003 keys of other tenants were unchanged\
   \ after the tenant was deleted, with and without its data"
