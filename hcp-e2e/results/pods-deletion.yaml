@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "31f006fe"
-inputs: "1464867c2468acb7"
-date: "2027-01-05"
+commit: "432cbefe"
+inputs: "aa4e3a2bf6b01a7e"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 107
+seconds: 92
 figures:
-- "deleting a tenant took 0.92 times as long as killing its pods"
+- "deleting a tenant took 0.99 times as long as killing its pods"
 problems: []
