@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "d7dc5883"
-inputs: "73aec871420eddc9"
-date: "2027-01-05"
+commit: "a28869d3"
+inputs: "b80e5af77467f5ab"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 145
+seconds: 144
 figures:
-- "0 of 3182 requests failed on new connections and 0 of 1061 on long-lived ones (5\
+- "0 of 2927 requests failed on new connections and 0 of 976 on long-lived ones (3\
   \ declined and sent again)"
 problems: []
