@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "acca8099"
-inputs: "d109ad1a5c23ae65"
-date: "2027-01-05"
+commit: "002a8efd"
+inputs: "78549575b62b561d"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 155
+seconds: 107
 figures:
-- "writes succeeded again after 2 s, and all watches had all events after 31 s; kine\
+- "writes succeeded again after 1 s, and all watches had all events after 30 s; kine\
   \ restarted 1 times"
-- "writes succeeded 0 s after new sessions were writable again"
+- "writes succeeded 1 s after new sessions were writable again"
 problems: []
