@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "69c0e549"
-inputs: "ab8d7b4389bfbdc0"
-date: "2027-01-05"
+commit: "0901487d"
+inputs: "2f3afb0006672344"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 156
+seconds: 282
 figures:
-- "a tenant was ready after 6 s (Maven), 5 s (Gradle), 6 s (Quarkus, killed and restarted\
+- "a tenant was ready after 7 s (Maven), 7 s (Gradle), 8 s (Quarkus, killed and restarted\
   \ during the creation)"
 problems: []
