@@ -1,11 +1,12 @@
 ---
-outcome: "PASSED"
-commit: "6c45bf16"
-inputs: "80f76fd4ce77ac7e"
-date: "2027-01-05"
+outcome: "FAILED"
+commit: "3c421729"
+inputs: "bd4852a98db2439c"
+date: "2027-01-06"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 175
-figures:
-- "the tenant reported 20.0 MiB against a quota of 16Mi (0.99 times the size in etcd);\
-  \ new objects were rejected, while Leases, Events, updates and deletions still worked"
-problems: []
+seconds: 159
+figures: []
+problems:
+- "Failed: `quota_reached_rejectsOnlyCreations`: exit code 1: error: failed to create\
+  \ configmap: configmaps \"one-more\" is forbidden: ValidatingAdmissionPolicy 'storage-quota.hcp.io'\
+  \ with binding 'storage-quota.hcp.io' denied request: exceeded quota:..."
