@@ -110,9 +110,11 @@ class StorageQuotaE2E {
 
                 bulky.delete();
                 System.out.println("  " + looked(hcp, Condition.Status.TRUE).message());
-                await().atMost(LIMIT)
-                        .untilAsserted(() ->
-                                kubectl.run("create", "configmap", "one-more").orThrow());
+                await().atMost(LIMIT) // API servers also need a moment to drop a deleted policy
+                        .until(
+                                () -> kubectl.run("create", "configmap", "one-more"),
+                                result -> !result.output().contains("exceeded quota"))
+                        .orThrow();
                 Figure.publish(
                         reporter,
                         String.format(
