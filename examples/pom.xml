@@ -66,7 +66,7 @@
         <!-- Programs that were written for a released version compile and run with this one. Here all modules are built. -->
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <version>0.27.0</version>
+        <version>1.1.0</version>
         <executions>
           <execution>
             <id>format-1</id>

@@ -13,7 +13,6 @@
   <properties>
     <automatic.module.name>io.hcp.spring</automatic.module.name>
     <spring-boot.version>4.2.1</spring-boot.version>
-    <micrometer.version>1.18.1</micrometer.version> <!-- as in that version of Spring Boot -->
   </properties>
 
   <dependencies>

@@ -16,25 +16,19 @@ concurrency:
 
 jobs:
   verify:
-    name: verify (Java ${{ matrix.java }})
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-24.04
     timeout-minutes: 120
-    strategy:
-      fail-fast: false
-      matrix:
-        java: ['17', '25']
     steps:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/setup
         with:
-          java: ${{ matrix.java }}
           cache: verify
       - run: ./mvnw --batch-mode --no-transfer-progress verify
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
-          name: reports-java-${{ matrix.java }}
+          name: reports-verify
           path: '**/target/*-reports/'
 
   # Also runs the tests that need root, the release check and the smoke test with real pods.
@@ -50,6 +44,9 @@ jobs:
       - uses: ./.github/actions/setup
         with:
           cache: all-checks
+      - uses: actions/setup-python@v5 # builds the site
+        with:
+          python-version-file: .python-version
       - run: .github/as-root .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -14,7 +14,7 @@ dependencies {
 }
 
 tasks.compileJava {
-    options.release = 17
+    options.release = 25
 }
 
 application {

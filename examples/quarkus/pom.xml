@@ -7,9 +7,9 @@
   <version>1.0</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <quarkus.version>3.33.2.1</quarkus.version>
+    <quarkus.version>3.40.2.1</quarkus.version>
     <hcp.version>0.1.0-SNAPSHOT</hcp.version>
     <!-- Where "examples/run release" has written the library. -->
     <hcp.repository>file://${project.basedir}/../../target/release</hcp.repository>
@@ -99,7 +99,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <systemPropertyVariables>
             <java.util.logging.manager>org.jboss.logmanager.LogManager</java.util.logging.manager>

@@ -13,7 +13,7 @@
   <version>1.0</version>
 
   <properties>
-    <java.version>17</java.version>
+    <java.version>25</java.version>
     <hcp.version>0.1.0-SNAPSHOT</hcp.version>
     <!-- Where "examples/run release" has written the library. -->
     <hcp.repository>file://${project.basedir}/../../target/release</hcp.repository>
@@ -89,7 +89,7 @@
       <plugin>
         <groupId>com.google.cloud.tools</groupId>
         <artifactId>jib-maven-plugin</artifactId>
-        <version>3.5.2</version>
+        <version>3.5.4</version>
         <configuration>
           <container>
             <format>OCI</format>

@@ -23,7 +23,7 @@
     <dependency>
       <groupId>io.quarkus</groupId>
       <artifactId>quarkus-jackson</artifactId>
-      <version>3.33.2.1</version>
+      <version>3.40.2.1</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

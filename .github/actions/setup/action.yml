@@ -1,9 +1,6 @@
 name: Set up
 description: Installs Java, Go and micromamba, and restores the Maven repository and the Kubernetes binaries.
 inputs:
-  java:
-    description: The Java version.
-    default: '17'
   cache:
     description: A name for the set of binaries that the job needs.
     required: true
@@ -13,14 +10,14 @@ runs:
     - uses: actions/setup-java@v4
       with:
         distribution: temurin
-        java-version: ${{ inputs.java }}
+        java-version: '25'
     # Builds the components that have no official download, such as kine and versitygw.
     - uses: actions/setup-go@v5
       with:
-        go-version: '1.26'
+        go-version: '1.27'
         check-latest: true
         cache: false
-    # Provides PostgreSQL and Helm.
+    # Provides PostgreSQL, Helm, and Java for the operator's test image.
     - uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none

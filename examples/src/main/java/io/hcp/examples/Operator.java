@@ -83,7 +83,7 @@ public final class Operator {
      */
     private static void serveMetrics(HostedControlPlanes hcp, int port) throws IOException {
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-        var unused = TenantMetrics.bind(hcp, registry); // runs until the process exits
+        var _ = TenantMetrics.bind(hcp, registry); // runs until the process exits
         HttpServer server = HttpServer.create(new InetSocketAddress(port), 0);
         server.createContext("/metrics", exchange -> {
             byte[] page = registry.scrape().getBytes(StandardCharsets.UTF_8);

@@ -69,7 +69,7 @@ public final class Quickstart {
             }
             if (Boolean.getBoolean("hcp.interactive")) { // set by examples/run in an interactive terminal
                 System.out.print("\nPress Enter to remove the tenant. ");
-                int unused = System.in.read();
+                var _ = System.in.read();
             }
             hcp.delete(TENANT).await(Duration.ofMinutes(2));
             Files.deleteIfExists(file);

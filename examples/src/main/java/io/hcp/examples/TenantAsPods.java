@@ -58,7 +58,7 @@ public final class TenantAsPods {
         System.out.println("  kubectl --kubeconfig=" + cluster.kubeconfigFile() + " -n " + NAMESPACE + " get tcp,pods");
         if (Boolean.getBoolean("hcp.interactive")) { // set by examples/run in an interactive terminal
             System.out.print("\nPress Enter to remove all of it. ");
-            int unused = System.in.read();
+            var _ = System.in.read();
         }
         Files.delete(kubeconfig);
     }

@@ -26,7 +26,7 @@ public final class UnderCluster {
     private static void awaitEnd() throws IOException, InterruptedException {
         if (Boolean.getBoolean("hcp.interactive")) { // set by examples/run in an interactive terminal
             System.out.print("\nPress Enter to remove the cluster. ");
-            int unused = System.in.read();
+            var _ = System.in.read();
         } else {
             System.out.println("\nEnd this process, in any way, to remove the cluster.");
             new CountDownLatch(1).await();

@@ -27,7 +27,7 @@ record ReportedUpdates(Operation operation) implements Flow.Publisher<OperationU
         if (!completion.isDone()) {
             updates.submit(update());
         }
-        CompletableFuture<Void> unused = completion.whenComplete((none, failure) -> {
+        var _ = completion.whenComplete((none, failure) -> {
             updates.submit(update());
             updates.close();
         });

@@ -125,7 +125,7 @@ record ClusterChecks(KubernetesClient client, String namespace) {
         earlier.withTimeout(PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS).delete();
         probe.create();
         try {
-            var unused = probe.waitUntilCondition(ClusterChecks::hasAddress, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS);
+            var _ = probe.waitUntilCondition(ClusterChecks::hasAddress, PROBE_LIMIT.toSeconds(), TimeUnit.SECONDS);
             return Verdict.ok("a new Service got an address");
         } catch (KubernetesClientTimeoutException e) {
             return Verdict.problem(

@@ -49,7 +49,7 @@ record Doctor(Session session, Consumer<Finding> report) {
         return session.hcp()
                 .plan(TenantControlPlane.builder()
                         .name("hcp-doctor")
-                        .kubernetesVersion(versions.get(versions.size() - 1))
+                        .kubernetesVersion(versions.getLast())
                         .build())
                 .wanted();
     }

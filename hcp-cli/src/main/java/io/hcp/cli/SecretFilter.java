@@ -36,7 +36,7 @@ final class SecretFilter {
 
     /** The longest come first, because one value may contain another. */
     private final Set<String> values =
-            new TreeSet<>(Comparator.comparing(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
 
     private final Set<String> keyMaterial = new HashSet<>();
 

@@ -50,7 +50,7 @@ final class Session implements AutoCloseable {
         CompletableFuture<Void> end = new CompletableFuture<>();
         options.timeout.ifPresent(limit -> {
             Thread caller = Thread.currentThread();
-            var unused = end.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
+            var _ = end.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(late -> {
                 caller.interrupt();
                 return null;
             });
@@ -68,7 +68,7 @@ final class Session implements AutoCloseable {
                     e);
         } finally {
             end.complete(null);
-            boolean unused = Thread.interrupted(); // Closing the session must not be interrupted.
+            var _ = Thread.interrupted(); // Closing the session must not be interrupted.
         }
     }
 

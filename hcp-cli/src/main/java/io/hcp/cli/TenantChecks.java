@@ -139,7 +139,7 @@ record TenantChecks(ControlPlane tenant, KubernetesClient inside) {
         }
         String node = ready.get(0).getMetadata().getName();
         try {
-            String unused = inside.raw("/api/v1/nodes/" + node + "/proxy/healthz");
+            var _ = inside.raw("/api/v1/nodes/" + node + "/proxy/healthz");
         } catch (KubernetesClientException e) {
             return Verdict.problem(
                     "the API server cannot reach the kubelet of " + node + ", so logs and exec fail: "

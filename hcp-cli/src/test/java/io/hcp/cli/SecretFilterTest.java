@@ -41,7 +41,7 @@ class SecretFilterTest {
     void log_valuesOfSecretsAndVariables_areHiddenEvenIfTheyLookLikeWords() {
         learn("correct horse");
         learn("kind: EncryptionConfiguration\nkey: Zm9vYmFyZm9vYmFyMTIzNDU2\n");
-        String unused = object("env: {LOGIN: swordfish}");
+        var _ = object("env: {LOGIN: swordfish}");
 
         assertThat(
                         filter.log(

@@ -70,7 +70,7 @@ public final class ClusterApiProvider implements AutoCloseable {
      */
     public static ClusterApiProvider start(KubernetesClient client, String namespace) {
         ClusterApiProvider provider = new ClusterApiProvider(client, namespace);
-        var unused = provider.executor.scheduleWithFixedDelay(
+        var _ = provider.executor.scheduleWithFixedDelay(
                 provider::keepRunning, 0, RESTART.toMillis(), TimeUnit.MILLISECONDS);
         return provider;
     }
@@ -137,7 +137,7 @@ public final class ClusterApiProvider implements AutoCloseable {
     }
 
     private void runAfterDelay(Runnable task) {
-        var unused = executor.schedule(task, RETRY.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = executor.schedule(task, RETRY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private boolean reconcile(String key) {

@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -139,7 +138,7 @@ final class TenantNamespaces implements AutoCloseable {
                 namespace.tenants().withLabel(Kinds.CLUSTER_NAME).runnableInformer(0);
         watch.addEventHandler(new AnyChange<>(tenant ->
                 new TenantView(tenant).annotation(TenantView.CONTROL_PLANE).ifPresent(changed)));
-        CompletionStage<Void> unused = watch.start();
+        var _ = watch.start();
         connections.put(clusters, new Connection(source, namespace, watch));
         return namespace;
     }

@@ -15,8 +15,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TenantManifestTest {
     private static final ClusterView CLUSTER =
             Samples.cluster("{clusterNetwork: {pods: {cidrBlocks: [10.1.0.0/16]}, serviceDomain: shop.local}}");
-    private static final String SERVING =
-            "spec: {version: v1.36.3, controlPlaneEndpoint: {host: api.example, port: 6443}, tenant: {networkProfile: %s}}";
 
     private static GenericKubernetesResource render(String controlPlane, Optional<TenantView> existing) {
         return new TenantManifest(Samples.controlPlane(controlPlane), CLUSTER, existing).render();
@@ -62,7 +60,10 @@ class TenantManifestTest {
     void render_anotherEndpoint_isRefused(String network) {
         Optional<TenantView> existing = Optional.of(Samples.tenant("spec: {networkProfile: {hostname: api.example}}"));
 
-        assertThatThrownBy(() -> render(SERVING.formatted(network), existing))
+        assertThatThrownBy(() -> render(
+                        "spec: {version: v1.36.3, controlPlaneEndpoint: {host: api.example, port: 6443}, tenant: {networkProfile: %s}}"
+                                .formatted(network),
+                        existing))
                 .hasMessageContaining("would change the endpoint api.example:6443");
     }
 

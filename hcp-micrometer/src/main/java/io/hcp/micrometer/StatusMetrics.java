@@ -14,7 +14,6 @@ import java.time.Clock;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -79,8 +78,7 @@ public final class StatusMetrics implements AutoCloseable {
         Monitoring monitoring = hcp.monitoring();
         StatusMetrics metrics =
                 new StatusMetrics(monitoring.follow(), monitoring::reconciles, Clock.systemUTC(), registry);
-        Future<?> unused =
-                metrics.scheduler.scheduleWithFixedDelay(metrics::update, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
+        var _ = metrics.scheduler.scheduleWithFixedDelay(metrics::update, 0, PERIOD_SECONDS, TimeUnit.SECONDS);
         return metrics;
     }
 

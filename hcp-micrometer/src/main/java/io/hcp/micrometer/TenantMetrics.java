@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -112,7 +111,7 @@ public final class TenantMetrics implements AutoCloseable {
     private static TenantMetrics schedule(
             HostedControlPlanes hcp, MeterRegistry registry, Duration period, Consumer<TenantMetrics> task) {
         TenantMetrics created = new TenantMetrics(hcp::meter, hcp::certificateExpiries, Clock.systemUTC(), registry);
-        Future<?> unused = created.scheduler.scheduleAtFixedRate(
+        var _ = created.scheduler.scheduleAtFixedRate(
                 () -> task.accept(created), 0, period.toMillis(), TimeUnit.MILLISECONDS);
         return created;
     }

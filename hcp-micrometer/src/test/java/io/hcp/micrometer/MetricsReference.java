@@ -6,7 +6,18 @@ import java.util.stream.Collectors;
 
 /** Renders {@code docs/reference/metrics.md} from a Prometheus scrape. */
 final class MetricsReference {
-    private static final String PAGE = """
+
+    private static final String HEADER = "| Name | Type | Labels | Meaning |\n|---|---|---|---|\n";
+
+    /** Matches the name, the description, the type and the first sample of a metric. */
+    private static final Pattern METRIC = Pattern.compile("# HELP (\\w+) (.*)\n# TYPE \\w+ (\\w+)\n(.*)");
+
+    private static final Pattern LABEL = Pattern.compile("(\\w+)=");
+
+    private MetricsReference() {}
+
+    static String page(String status, String usage) {
+        return """
             # Metrics
 
             The operator exports these metrics with the chart's defaults, and adds label `tenant_namespace` to each. It also has [metrics of its own](../operations/operator.md#metrics).
@@ -23,19 +34,7 @@ final class MetricsReference {
 
             `TenantMetrics` measures these once a minute. A value that could not be measured is absent.
 
-            %s""";
-
-    private static final String HEADER = "| Name | Type | Labels | Meaning |\n|---|---|---|---|\n";
-
-    /** Matches the name, the description, the type and the first sample of a metric. */
-    private static final Pattern METRIC = Pattern.compile("# HELP (\\w+) (.*)\n# TYPE \\w+ (\\w+)\n(.*)");
-
-    private static final Pattern LABEL = Pattern.compile("(\\w+)=");
-
-    private MetricsReference() {}
-
-    static String page(String status, String usage) {
-        return PAGE.formatted(table(status), table(usage));
+            %s""".formatted(table(status), table(usage));
     }
 
     private static String table(String scrape) {

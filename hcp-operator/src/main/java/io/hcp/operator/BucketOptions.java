@@ -40,7 +40,7 @@ record BucketOptions(
         if (url.isEmpty() && arguments.stream().anyMatch(BucketOptions::isOption)) {
             throw OperatorOptions.invalid(URL, "", "add --bucket=s3://BUCKET/PATH");
         }
-        Optional<S3BucketBuilder> unused = url.map(S3Bucket::builder); // This throws if the URL is malformed.
+        var _ = url.map(S3Bucket::builder); // This throws if the URL is malformed.
         return url.map(known -> new BucketOptions(
                 known,
                 value(arguments, ENDPOINT),

@@ -57,14 +57,14 @@ record NamespacePermissions(KubernetesClient client, String namespace) {
 
     /** Removes the operator's finalizer from its RoleBinding, so that the RoleBinding can be deleted. */
     void release() {
-        var unused = unlessForbidden(() -> binding()
+        var _ = unlessForbidden(() -> binding()
                 .filter(found -> found.removeFinalizer(FINALIZER))
                 .map(found -> client.resource(found).update()));
     }
 
     /** Throws if the operator has no permissions in the namespace. Changes nothing. */
     void require() {
-        var unused = unlessForbidden(this::binding).orElseThrow(this::missing);
+        var _ = unlessForbidden(this::binding).orElseThrow(this::missing);
     }
 
     HcpException missing() {

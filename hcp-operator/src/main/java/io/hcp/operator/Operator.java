@@ -68,7 +68,7 @@ final class Operator implements AutoCloseable {
         requireDefinitions(client);
         Operator operator = new Operator(client, options);
         operator.labelled.run();
-        var unused = operator.clock.scheduleWithFixedDelay(operator::syncAll, 0, 1, TimeUnit.SECONDS);
+        var _ = operator.clock.scheduleWithFixedDelay(operator::syncAll, 0, 1, TimeUnit.SECONDS);
         LOG.info("watching namespaces with label {}=true; metrics are at port {}", LABEL, operator.metrics.port());
         return operator;
     }

@@ -78,7 +78,7 @@ public final class Generations<T> {
     }
 
     int nextNumber() {
-        return all.get(all.size() - 1).number() + 1;
+        return all.getLast().number() + 1;
     }
 
     /** Returns a copy without the withdrawn generations between the first one and the {@code kept} most recent ones. */

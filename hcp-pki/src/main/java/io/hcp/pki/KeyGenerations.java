@@ -35,8 +35,7 @@ public record KeyGenerations(TenantPki pki) {
         private <T> Generations<T> of(Generations<T> all) {
             List<Generation<T>> accepted = all.accepted();
             return switch (this) {
-                case PROMOTE_NEWEST ->
-                    all.promoting(accepted.get(accepted.size() - 1).number());
+                case PROMOTE_NEWEST -> all.promoting(accepted.getLast().number());
                 case PROMOTE_OLDEST -> all.promoting(accepted.get(0).number());
                 case WITHDRAW_OTHERS ->
                     Generations.of(all.all().stream()

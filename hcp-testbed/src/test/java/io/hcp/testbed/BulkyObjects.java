@@ -37,7 +37,7 @@ public final class BulkyObjects implements AutoCloseable {
                 .endMetadata()
                 .addToData("text", TEXT)
                 .build();
-        ConfigMap unused = client.resource(object).create();
+        var _ = client.resource(object).create();
         created++;
     }
 

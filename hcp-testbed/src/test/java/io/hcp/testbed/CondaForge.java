@@ -32,7 +32,7 @@ public final class CondaForge {
         Path complete = directory.resolve("complete");
         if (!Files.exists(complete)) {
             System.out.println("  looking for " + name + " " + version + " in conda-forge");
-            String unused = CommandLine.run(
+            var _ = CommandLine.run(
                             LIMIT,
                             Map.of("PREFIX", directory.toString(), "PACKAGE", name + "=" + version),
                             List.of("bash", "-euc", CREATE))

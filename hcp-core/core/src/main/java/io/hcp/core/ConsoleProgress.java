@@ -22,7 +22,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +125,7 @@ public final class ConsoleProgress implements HcpListener {
         } else if (ticker == null) {
             terminal = terminals.get(); // The terminal may have been resized since it was last measured.
             ticker = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("hcp-console-"));
-            ScheduledFuture<?> unused = ticker.scheduleWithFixedDelay(
+            var _ = ticker.scheduleWithFixedDelay(
                     this::redraw, REDRAW.toMillis(), REDRAW.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
@@ -176,7 +175,7 @@ public final class ConsoleProgress implements HcpListener {
 
         void awaitEnd() {
             try {
-                boolean unused = ended.await(END_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+                var _ = ended.await(END_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

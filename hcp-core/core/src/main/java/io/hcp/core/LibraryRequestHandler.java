@@ -56,7 +56,7 @@ record LibraryRequestHandler(HostedControlPlanes hcp, Optional<SnapshotPlace> st
     @Override
     public void restoreDataStore(
             String store, String file, String identity, Optional<String> digest, String id, Runnable confirm) {
-        DataStoreSnapshot unused = snapshots()
+        var _ = snapshots()
                 .withFile(
                         file,
                         path -> hcp.sharedDataStores()

@@ -1,7 +1,6 @@
 package io.hcp.core;
 
 import io.hcp.api.ControlPlane;
-import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import java.io.IOException;
@@ -44,7 +43,7 @@ final class PointInTime {
      */
     private ControlPlane restore(ControlPlane tenant, Instant moment, Runnable confirm, Path file) throws IOException {
         SnapshotKey key = SnapshotKey.generate();
-        TenantSnapshot unused = tenant.snapshot(moment, Files.newOutputStream(file), key.recipient());
+        var _ = tenant.snapshot(moment, Files.newOutputStream(file), key.recipient());
         return TemporarySnapshot.restore(
                 hcp,
                 tenant.spec().name(),

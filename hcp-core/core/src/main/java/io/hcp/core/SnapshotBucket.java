@@ -176,7 +176,7 @@ public final class SnapshotBucket extends SnapshotPlace {
         } catch (IOException e) {
             throw PrivateFiles.failure("download " + name + " to", file, e);
         } finally {
-            boolean unused = partial.toFile().delete();
+            var _ = partial.toFile().delete();
         }
     }
 
@@ -306,7 +306,7 @@ public final class SnapshotBucket extends SnapshotPlace {
         try {
             return work.apply(file);
         } finally {
-            boolean unused = file.toFile().delete();
+            var _ = file.toFile().delete();
         }
     }
 

@@ -97,7 +97,7 @@ public final class SnapshotDirectory extends SnapshotPlace {
                 DigestOutputStream target = new DigestOutputStream(new Durable(partial), SnapshotDigest.newDigest());
                 T taken = content.write(target);
                 String name = naming.apply(taken);
-                Path unused = Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
+                var _ = Files.move(partial, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
                 PrivateFiles.sync(directory);
                 return new Stored<>(name, taken, SnapshotDigest.text(target.getMessageDigest()));
             } finally {

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -102,8 +101,7 @@ public final class SnapshotSchedule implements AutoCloseable {
     SnapshotSchedule begin() {
         Duration pollInterval = interval.dividedBy(POLLS_PER_INTERVAL);
         long pause = (pollInterval.compareTo(MAX_POLL_INTERVAL) < 0 ? pollInterval : MAX_POLL_INTERVAL).toMillis();
-        ScheduledFuture<?> unused =
-                scheduler.scheduleWithFixedDelay(() -> takeIfDue(Instant.now()), 0, pause, TimeUnit.MILLISECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(() -> takeIfDue(Instant.now()), 0, pause, TimeUnit.MILLISECONDS);
         return this;
     }
 

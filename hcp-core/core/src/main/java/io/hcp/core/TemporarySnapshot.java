@@ -20,13 +20,13 @@ final class TemporarySnapshot {
             HostedControlPlanes hcp, String tenant, Path file, Function<Path, SnapshotFile> opening) {
         try {
             ControlPlane restored = hcp.restore(tenant, opening.apply(file));
-            var unusedEnd = restored.operation()
+            var _ = restored.operation()
                     .orElseThrow()
                     .completion()
                     .whenComplete((done, failure) -> file.toFile().delete());
             return restored;
         } catch (RuntimeException e) {
-            boolean unused = file.toFile().delete();
+            var _ = file.toFile().delete();
             throw e;
         }
     }
@@ -38,7 +38,7 @@ final class TemporarySnapshot {
     static void deleteAbandoned(Path directory) {
         long before = Instant.now().minus(ABANDONED).toEpochMilli();
         for (File file : Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0])) {
-            boolean unused = file.lastModified() < before && file.delete();
+            var _ = file.lastModified() < before && file.delete();
         }
     }
 }

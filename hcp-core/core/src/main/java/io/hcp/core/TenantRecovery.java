@@ -228,14 +228,14 @@ public final class TenantRecovery {
                         .operation()
                         .orElseThrow();
             }
-            Operation unused = work.await(LONGEST);
+            var _ = work.await(LONGEST);
             return new RecoveredTenant(
                     name,
                     present.isPresent() ? Outcome.PRESENT : Outcome.RESTORED,
                     planned.snapshot(),
                     place(hcp.get(name).orElseThrow()) + (planned.message().isEmpty() ? "" : "; " + planned.message()));
         } finally {
-            boolean unused = file.toFile().delete();
+            var _ = file.toFile().delete();
         }
     }
 

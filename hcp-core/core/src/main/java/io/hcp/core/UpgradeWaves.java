@@ -137,7 +137,7 @@ final class UpgradeWaves {
         Optional<String> problem = Optional.empty();
         while (work.isPresent() || (problem.isEmpty() && isInProgress(name))) {
             try {
-                Operation unused = work.orElseGet(() -> engine.reconcile(name)).await(LONGEST);
+                var _ = work.orElseGet(() -> engine.reconcile(name)).await(LONGEST);
             } catch (HcpException e) {
                 rethrowIfInterrupted(e);
                 if (e.kind() == ErrorKind.LOCKED || e.kind() == ErrorKind.CANCELLED) {

@@ -101,7 +101,7 @@ public final class Upgrades {
      * @throws HcpException as {@link HostedControlPlanes#restore(String, SnapshotFile)} does
      */
     public ControlPlane rollBack(String tenant, SnapshotFile snapshot) {
-        Optional<TenantUpgrade.Progress> unused = of(tenant).progress(); // Throws unless this backend has the tenant.
+        var _ = of(tenant).progress(); // Throws unless this backend has the tenant.
         return engine.restore(tenant, snapshot.source().rollingBack());
     }
 

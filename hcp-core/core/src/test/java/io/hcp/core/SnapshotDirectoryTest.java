@@ -107,7 +107,7 @@ class SnapshotDirectoryTest {
     @Test
     void retain_newest_deletesTheOthers_andTakeWhatWasAbandoned() throws IOException {
         for (int minute = 0; minute < 4; minute++) {
-            Path unused = snapshots().take(tenant("acme", minute, false), "age1");
+            var _ = snapshots().take(tenant("acme", minute, false), "age1");
         }
         Path abandoned = Files.createFile(directory().resolve(".1.partial"));
         Files.setLastModifiedTime(abandoned, FileTime.from(Instant.now().minus(Duration.ofHours(2))));
@@ -142,10 +142,10 @@ class SnapshotDirectoryTest {
         Path earlierVersion =
                 Files.createFile(Files.createDirectories(directory()).resolve("acme-20201216T120000Z-bcdfghjkmn.age"));
         for (int minute = 0; minute < 3; minute++) {
-            Path unused = snapshots().take(tenant("acme", Optional.of("lost0000"), minute, false), "age1");
+            var _ = snapshots().take(tenant("acme", Optional.of("lost0000"), minute, false), "age1");
         }
         for (int minute = 3; minute < 6; minute++) {
-            Path unused = snapshots().take(tenant("acme", Optional.of("empty000"), minute, false), "age1");
+            var _ = snapshots().take(tenant("acme", Optional.of("empty000"), minute, false), "age1");
         }
         assertThat(names(snapshots().retain("acme", 2)))
                 .containsExactly("acme-20201217T120000Z-idx0lost0000.age", "acme-20201217T120300Z-id30empty000.age");

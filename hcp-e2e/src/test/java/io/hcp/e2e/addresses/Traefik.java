@@ -49,11 +49,10 @@ final class Traefik implements AutoCloseable {
                 .filter(any -> binaries.isEmpty()));
         try (Kubectl kubectl = new Kubectl(cluster.kubeconfig())) {
             Path crds = GoModules.directory("sigs.k8s.io/gateway-api", "1.5.1").resolve("config/crd/standard");
-            String unused =
-                    kubectl.run("apply", "--server-side", "--filename=" + crds).orThrow();
-            unused = kubectl.run("wait", "crd", "--all", "--for=condition=Established")
+            var _ = kubectl.run("apply", "--server-side", "--filename=" + crds).orThrow();
+            var _ = kubectl.run("wait", "crd", "--all", "--for=condition=Established")
                     .orThrow();
-            unused = kubectl.apply(OBJECTS).orThrow();
+            var _ = kubectl.apply(OBJECTS).orThrow();
         }
         ProcessBuilder traefik = new ProcessBuilder(
                         binaries.orElseThrow().resolve("traefik").toString(),
@@ -75,6 +74,6 @@ final class Traefik implements AutoCloseable {
 
     @Override
     public void close() {
-        var unused = process.destroyForcibly().onExit().join();
+        var _ = process.destroyForcibly().onExit().join();
     }
 }

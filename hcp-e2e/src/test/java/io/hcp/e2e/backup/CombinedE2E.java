@@ -143,7 +143,7 @@ class CombinedE2E {
     private void restore(GenericKubernetesResource resource, List<Secret> secrets) {
         operator.close();
         resource().patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\": {\"finalizers\": null}}");
-        String unused = kubectl.run("--namespace=" + NAMESPACE, "delete", "tcp/acme", "--cascade=orphan")
+        var _ = kubectl.run("--namespace=" + NAMESPACE, "delete", "tcp/acme", "--cascade=orphan")
                 .orThrow();
         resource.getAdditionalProperties().remove("status");
         for (HasMetadata copy :
@@ -160,7 +160,7 @@ class CombinedE2E {
     }
 
     private void applyVersion(String version) {
-        String unused = kubectl.apply("""
+        var _ = kubectl.apply("""
                 apiVersion: hcp.io/v1alpha1
                 kind: TenantControlPlane
                 metadata: {name: acme, namespace: %s}

@@ -192,7 +192,7 @@ class LostClusterE2E {
                             .mapToObj(number -> "---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: %s-%d}}\n"
                                     .formatted(tenant.name(), number))
                             .collect(Collectors.joining());
-                    String unused = kubectl(
+                    var _ = kubectl(
                             tenant,
                             hcp,
                             "create",

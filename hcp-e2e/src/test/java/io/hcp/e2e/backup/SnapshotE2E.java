@@ -137,7 +137,7 @@ class SnapshotE2E {
                 for (int j = i; j < i + BATCH; j++) {
                     batch.add(object(j));
                 }
-                long unused = etcd.keys().put(batch);
+                var _ = etcd.keys().put(batch);
             }
         }
     }
@@ -170,7 +170,7 @@ class SnapshotE2E {
                 for (; !done.get(); writes++) {
                     KeyValue changed = new KeyValue(
                             Octets.utf8(PREFIX + "things/%06d".formatted(own.nextInt(2 * KEYS))), Octets.utf8("x"), 0);
-                    long unused = etcd.keys().put(List.of(changed));
+                    var _ = etcd.keys().put(List.of(changed));
                 }
                 return writes;
             } catch (Exception e) {

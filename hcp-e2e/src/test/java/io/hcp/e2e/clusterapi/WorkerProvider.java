@@ -35,7 +35,25 @@ final class WorkerProvider implements AutoCloseable {
     private static final String FINALIZER = "infrastructure.cluster.x-k8s.io/worker";
     private static final String ID_PREFIX = "worker://";
 
-    private static final String CRD = """
+    private final UnderCluster cluster;
+    private final List<KubernetesClient> managers = new CopyOnWriteArrayList<>();
+    private final Map<String, TenantWorker> byMachine = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
+
+    WorkerProvider(UnderCluster cluster) {
+        this.cluster = cluster;
+        var _ = poller.scheduleWithFixedDelay(() -> managers.forEach(this::reconcile), 2, 2, TimeUnit.SECONDS);
+    }
+
+    void serve(KubernetesClient client) {
+        Stream.of("WorkerCluster", "WorkerClusterTemplate", "WorkerMachine", "WorkerMachineTemplate")
+                .forEach(kind -> client.resource(definition(kind, kind.toLowerCase(Locale.ROOT) + "s"))
+                        .serverSideApply());
+        managers.add(client);
+    }
+
+    private static String definition(String kind, String plural) {
+        return """
         apiVersion: apiextensions.k8s.io/v1
         kind: CustomResourceDefinition
         metadata:
@@ -47,23 +65,7 @@ final class WorkerProvider implements AutoCloseable {
           names: {kind: %1$s, plural: %2$s}
           versions:
             - {name: v1alpha1, served: true, storage: true, subresources: {status: {}}, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-        """;
-
-    private final UnderCluster cluster;
-    private final List<KubernetesClient> managers = new CopyOnWriteArrayList<>();
-    private final Map<String, TenantWorker> byMachine = new ConcurrentHashMap<>();
-    private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
-
-    WorkerProvider(UnderCluster cluster) {
-        this.cluster = cluster;
-        var unused = poller.scheduleWithFixedDelay(() -> managers.forEach(this::reconcile), 2, 2, TimeUnit.SECONDS);
-    }
-
-    void serve(KubernetesClient client) {
-        Stream.of("WorkerCluster", "WorkerClusterTemplate", "WorkerMachine", "WorkerMachineTemplate")
-                .forEach(kind -> client.resource(CRD.formatted(kind, kind.toLowerCase(Locale.ROOT) + "s"))
-                        .serverSideApply());
-        managers.add(client);
+        """.formatted(kind, plural);
     }
 
     void leave(KubernetesClient client) {
@@ -144,7 +146,7 @@ final class WorkerProvider implements AutoCloseable {
                 .loadFromString(cloudInit.replace("{{ local_hostname }}", worker.name()));
         for (Object entry : (List<?>) Objects.requireNonNull(config.get("write_files"))) {
             Map<?, ?> file = (Map<?, ?>) entry;
-            String unused = worker.exec(
+            var _ = worker.exec(
                             "bash",
                             "-euc",
                             "mkdir -p \"$(dirname \"$0\")\"; printf %s \"$1\" >\"$0\"",

@@ -4,6 +4,7 @@ import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.errorprone.annotations.FormatMethod;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -107,7 +108,7 @@ class FleetE2E {
                 .toList();
         all.forEach(tenant -> tenant.awaitReady(LIMIT));
         load = Load.start(
-                TenantAccess.of(all.get(all.size() - 1)),
+                TenantAccess.of(all.getLast()),
                 options -> options.newConnections(0)
                         .longLived(PER_SECOND)
                         .onlyRead("/api/v1/namespaces/kube-system/configmaps"));
@@ -129,7 +130,7 @@ class FleetE2E {
     @Test
     @Order(1)
     void figures_agreeWithKernelAndLoad(TestReporter reporter) throws IOException {
-        FleetUsage unusedWarm = hcp.fleet(Duration.ofSeconds(20)); // opens the connections to the pods
+        FleetUsage warm = hcp.fleet(Duration.ofSeconds(20)); // opens the connections to the pods
         SortedMap<String, CgroupUse> before = counted();
         load.take();
         long begun = System.nanoTime();
@@ -137,7 +138,7 @@ class FleetE2E {
         LoadResult asked = load.take();
         double seconds = (System.nanoTime() - begun) / 1e9;
         SortedMap<String, CgroupUse> after = counted();
-        assertThat(unusedWarm.tenants()).hasSize(processes.size());
+        assertThat(warm.tenants()).hasSize(processes.size());
         assertThat(fleet.missing()).isEmpty();
         double sum = 0;
         for (TenantShare share : fleet.tenants()) {
@@ -263,7 +264,7 @@ class FleetE2E {
         assertThat(loud().activity()).isEqualTo(Activity.NOISY);
         // The source of docs/images/fleet-report.png.
         Path picture = Checkout.TOP.resolve("hcp-e2e/target/fleet-report.png");
-        String unused = browser(
+        var _ = browser(
                 "--window-size=1200,900",
                 "--screenshot=" + picture,
                 page.toUri().toString());
@@ -283,6 +284,7 @@ class FleetE2E {
                 .orThrow();
     }
 
+    @FormatMethod
     private static String text(String format, Object... arguments) {
         return String.format(Locale.ROOT, format, arguments);
     }

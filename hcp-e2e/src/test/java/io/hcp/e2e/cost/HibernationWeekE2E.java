@@ -106,11 +106,11 @@ class HibernationWeekE2E {
                 OperatorClient client = OperatorClient.on(cluster.backends())) {
             cluster.advance(Duration.between(cluster.now(), START.minus(Duration.ofMinutes(25))));
             for (int i = 0; i < TENANTS; i++) {
-                var unused = client.create(tenant(i, namespaces[i / PER_NAMESPACE]));
+                var _ = client.create(tenant(i, namespaces[i / PER_NAMESPACE]));
             }
             passUntil(cluster, START);
 
-            try (TenantWatch unused = client.watch("", event -> record(event.tenant(), cluster.now()))) {
+            try (TenantWatch _ = client.watch("", event -> record(event.tenant(), cluster.now()))) {
                 passUntil(cluster, ALL_ASLEEP);
                 countRequestsDuringTheSleep(cluster, client, reporter);
                 passUntil(cluster, END);
@@ -146,8 +146,7 @@ class HibernationWeekE2E {
     private void record(TenantSummary tenant, Instant now) {
         List<Change> known = changes.computeIfAbsent(tenant.name(), any -> new CopyOnWriteArrayList<>());
         Phase phase = tenant.phase();
-        if (phase != Phase.PROGRESSING
-                && (known.isEmpty() || known.get(known.size() - 1).phase() != phase)) {
+        if (phase != Phase.PROGRESSING && (known.isEmpty() || known.getLast().phase() != phase)) {
             known.add(new Change(phase, now));
         }
     }
@@ -191,7 +190,7 @@ class HibernationWeekE2E {
             }
         }
         Collections.sort(delays);
-        long longest = delays.get(delays.size() - 1);
+        long longest = delays.getLast();
         Figure.publish(
                 reporter,
                 "%d tenants woke or hibernated %d times, as scheduled; a change was complete after %d s (median), and at most after %d s"

@@ -134,7 +134,7 @@ class PodsStartE2E {
         try (Tenants tenants = new Tenants(UNDER.cluster(), NAMESPACE, NAME)) {
             HostedControlPlanes hcp = tenants.hcp();
             hcp.install();
-            var unusedWarmUp = timed.time(() -> hcp.apply(timed.spec()));
+            var _ = timed.time(() -> hcp.apply(timed.spec()));
             BarePrograms bare = new BarePrograms(NAME, TenantProcesses.of(NAME), files);
             ReadyzClient ofBare = timed.readyzClient();
             delete(hcp);

@@ -152,9 +152,9 @@ record StoredManifests(List<HasMetadata> objects) {
     /** Deletes all objects, clients before servers, and then the PersistentVolumeClaims. */
     void delete(KubernetesClient client, String namespace, String tenant) {
         for (int i = objects.size() - 1; i >= 0; i--) {
-            var unusedDetails = client.resource(objects.get(i)).delete();
+            var _ = client.resource(objects.get(i)).delete();
         }
-        var unusedVolumes = client.persistentVolumeClaims()
+        var _ = client.persistentVolumeClaims()
                 .inNamespace(namespace)
                 .withLabel(TENANT, tenant)
                 .delete();

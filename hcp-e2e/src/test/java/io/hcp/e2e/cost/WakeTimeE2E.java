@@ -78,7 +78,7 @@ class WakeTimeE2E {
     private void compare(String where, HostedControlPlanes hcp, BarePrograms bare, TestReporter reporter)
             throws IOException {
         ReadyzClient readyz = timed.readyzClient();
-        double unusedFirstStart = bare.secondsToReady(readyz, false);
+        var _ = bare.secondsToReady(readyz, false);
         List<Map<String, Double>> timelines = new ArrayList<>();
         List<Double> inOrder = new ArrayList<>();
         List<Double> atOnce = new ArrayList<>();

@@ -40,7 +40,7 @@ public final class Neighbours {
     }
 
     private void put(String key) {
-        long unused = root.keys().put(List.of(new KeyValue(Octets.utf8(key), Octets.utf8("of " + key), 0)));
+        var _ = root.keys().put(List.of(new KeyValue(Octets.utf8(key), Octets.utf8("of " + key), 0)));
     }
 
     /** Returns the key that names the owner of the tenant's data. It is outside the tenant's prefix. */

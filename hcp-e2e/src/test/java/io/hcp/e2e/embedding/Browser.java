@@ -55,7 +55,7 @@ final class Browser implements AutoCloseable {
     }
 
     void open(URI page) throws Exception {
-        JsonNode unused = call("Page.navigate", "{\"url\": \"" + page + "\"}");
+        var _ = call("Page.navigate", "{\"url\": \"" + page + "\"}");
     }
 
     private static String address(BufferedReader output) throws IOException {
@@ -99,7 +99,7 @@ final class Browser implements AutoCloseable {
                 .asString()
                 .split(" ", -1);
         for (String type : List.of("mousePressed", "mouseReleased")) {
-            JsonNode unused = call(
+            var _ = call(
                     "Input.dispatchMouseEvent",
                     "{\"type\": \"%s\", \"x\": %s, \"y\": %s, \"button\": \"left\", \"clickCount\": 1}"
                             .formatted(type, point[0], point[1]));
@@ -108,11 +108,11 @@ final class Browser implements AutoCloseable {
 
     /** Types into the focused field. */
     void type(String text) throws Exception {
-        JsonNode unused = call("Input.insertText", JSON.writeValueAsString(Map.of("text", text)));
+        var _ = call("Input.insertText", JSON.writeValueAsString(Map.of("text", text)));
     }
 
     void downloadTo(Path directory) throws Exception {
-        JsonNode unused = call(
+        var _ = call(
                 "Page.setDownloadBehavior",
                 JSON.writeValueAsString(Map.of("behavior", "allow", "downloadPath", directory.toString())));
     }
@@ -137,7 +137,7 @@ final class Browser implements AutoCloseable {
     public void close() {
         socket.abort();
         chromium.destroy();
-        Process unused = chromium.onExit().join();
+        var _ = chromium.onExit().join();
     }
 
     /** Reassembles fragmented WebSocket messages. */

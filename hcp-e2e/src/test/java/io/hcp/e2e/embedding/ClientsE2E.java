@@ -37,6 +37,7 @@ class ClientsE2E {
             new Framework("org.springframework.boot:spring-boot-dependencies:4.2.1", "7.5.2"),
             new Framework("org.springframework.boot:spring-boot-dependencies:3.5.16", "7.9.0"),
             new Framework("org.springframework.boot:spring-boot-dependencies:3.5.16", "7.5.2"),
+            new Framework("io.quarkus.platform:quarkus-bom:3.40.2.1", "7.8.0"),
             new Framework("io.quarkus.platform:quarkus-bom:3.33.2.1", "7.5.2"));
 
     /** A BOM, which sets the versions of Jackson, Netty and Vert.x, and a version of the fabric8 client. */
@@ -80,7 +81,7 @@ class ClientsE2E {
         for (Framework framework : FRAMEWORKS) {
             Path pom = Files.writeString(directory.resolve("pom.xml"), framework.pom());
             Path libraries = directory.resolve("classpath");
-            String unused = Maven.run(pom, "dependency:build-classpath", "-Dmdep.outputFile=" + libraries);
+            var _ = Maven.run(pom, "dependency:build-classpath", "-Dmdep.outputFile=" + libraries);
             String classPath = Arrays.stream(Jvm.classPath().split(":"))
                             .filter(entry -> REPLACED.stream().noneMatch(entry::contains))
                             .collect(Collectors.joining(":"))

@@ -67,7 +67,7 @@ final class EarlierProgram {
             }
             Method method = type.getDeclaredMethod(name);
             method.setAccessible(true);
-            Object unused = method.invoke(snippets);
+            var _ = method.invoke(snippets);
             count++;
         } catch (ReflectiveOperationException | IOException e) {
             throw new IllegalStateException("snippet " + name, e);

@@ -98,7 +98,7 @@ class EarlierProgramsE2E {
     void operator_andDocumentsOfPods_run() throws Exception {
         try (UnderCluster cluster = UnderCluster.start(options -> options.nodes(1));
                 Kubectl kubectl = new Kubectl(cluster.kubeconfig())) {
-            String unused = kubectl.run("create", "namespace", "tenants").orThrow();
+            var _ = kubectl.run("create", "namespace", "tenants").orThrow();
             int port = FreePorts.next();
             Process operator = programs.start(
                     Map.of("KUBECONFIG", cluster.kubeconfigFile().toString()),

@@ -69,7 +69,7 @@ class FrameworksE2E {
     @ParameterizedTest
     @ValueSource(strings = {"5.13.4", "6.1.3"})
     void maven_tests_runWithTheirOwnJunit(String version) {
-        String unused = maven("plain", "test", "-Djunit.version=" + version);
+        var _ = maven("plain", "test", "-Djunit.version=" + version);
     }
 
     @Test

@@ -193,13 +193,12 @@ class SpringOnClusterE2E {
     private static void maven(Path project, String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.add("-Dhcp.repository=" + project.resolveSibling("release").toUri());
-        String unused = Maven.run(project.resolve("pom.xml"), all.toArray(String[]::new));
+        var _ = Maven.run(project.resolve("pom.xml"), all.toArray(String[]::new));
     }
 
     private static void run(Object... command) {
         List<String> words = Stream.of(command).map(Object::toString).toList();
-        String unused = CommandLine.run(
-                        Duration.ofMinutes(20), Map.of("JAVA_HOME", System.getProperty("java.home")), words)
+        var _ = CommandLine.run(Duration.ofMinutes(20), Map.of("JAVA_HOME", System.getProperty("java.home")), words)
                 .orThrow();
     }
 }

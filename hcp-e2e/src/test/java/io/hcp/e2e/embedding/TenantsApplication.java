@@ -55,7 +55,7 @@ final class TenantsApplication implements AutoCloseable {
 
     /** Kills the application with SIGKILL, and restarts it on the same port. */
     void killAndStart() {
-        Process unused = process.destroyForcibly().onExit().join();
+        var _ = process.destroyForcibly().onExit().join();
         try {
             process = command.start();
         } catch (IOException e) {
@@ -115,6 +115,6 @@ final class TenantsApplication implements AutoCloseable {
             deleteAll();
         }
         process.destroy();
-        Process unused = process.onExit().join();
+        var _ = process.onExit().join();
     }
 }

@@ -55,7 +55,7 @@ class AdoptionCrashE2E {
             for (String step : steps) {
                 kill(tenant, "done " + step, "adopt", file);
                 whenUnlocked(() -> hcp.adoptions().handBack("acme"));
-                int unused = tenant.assertIsAsRecorded();
+                var _ = tenant.assertIsAsRecorded();
             }
             Figure.publish(
                     reporter,
@@ -66,7 +66,7 @@ class AdoptionCrashE2E {
             assertThat(tenant.serving()).containsExactly("hcp", "hcp");
             List<String> back = ids(hcp.planDelete("acme"));
             killAtEach(tenant, back, "hand-back", "acme");
-            int unused = tenant.assertIsAsRecorded();
+            var _ = tenant.assertIsAsRecorded();
 
             hcp.adoptions().start(acme).await(LIMIT);
             killAtEach(tenant, ids(hcp.adoptions().planConfirm("acme")), "confirm", "acme");

@@ -42,7 +42,7 @@ final class RecordedEtcd implements AutoCloseable {
                 "--data-dir=" + directory.resolve("data"),
                 "--initial-cluster=default=" + peer,
                 "--initial-advertise-peer-urls=" + peer);
-        String unused = CommandLine.run(
+        var _ = CommandLine.run(
                         Duration.ofMinutes(1),
                         Map.of(),
                         command("etcdutl", List.of("snapshot", "restore", snapshot.toString()), member))
@@ -77,6 +77,6 @@ final class RecordedEtcd implements AutoCloseable {
 
     @Override
     public void close() {
-        Process unused = process.destroyForcibly().onExit().join();
+        var _ = process.destroyForcibly().onExit().join();
     }
 }

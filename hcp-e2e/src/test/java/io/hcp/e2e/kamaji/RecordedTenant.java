@@ -90,7 +90,7 @@ final class RecordedTenant implements AutoCloseable {
         under = new Kubectl(cluster.kubeconfig());
         run("create", "namespace", NAMESPACE);
         run("create", "--filename=" + KamajiFiles.tenant().resolve("definitions.yaml"));
-        String unused = under.apply(NO_PULLS).orThrow();
+        var _ = under.apply(NO_PULLS).orThrow();
         etcd = new RecordedEtcd(
                 Credential.parse(entry(credentials.get(0), "ca.crt"), entry(credentials.get(0), "ca.key")), directory);
         hcp = HostedControlPlanes.on(
@@ -126,7 +126,7 @@ final class RecordedTenant implements AutoCloseable {
                     new TreeMap<>(object.objects(METADATA, "ownerReferences").get(0));
             owner.put("uid", uid);
             recorded.add(object.with(List.of(owner), METADATA, "ownerReferences"));
-            create(recorded.get(recorded.size() - 1));
+            create(recorded.getLast());
         }
         assertThat(address("acme")).isEqualTo(ADDRESS);
     }
@@ -175,8 +175,7 @@ final class RecordedTenant implements AutoCloseable {
     }
 
     private void awaitKamajisPods() {
-        String unused = under.run(
-                        LIMIT, "--namespace=" + NAMESPACE, "rollout", "status", "deployment/acme", "--timeout=280s")
+        var _ = under.run(LIMIT, "--namespace=" + NAMESPACE, "rollout", "status", "deployment/acme", "--timeout=280s")
                 .orThrow();
     }
 
@@ -285,7 +284,7 @@ final class RecordedTenant implements AutoCloseable {
     }
 
     private void run(String... arguments) {
-        String unused = under.run(Stream.concat(Stream.of("--namespace=" + NAMESPACE), Stream.of(arguments))
+        var _ = under.run(Stream.concat(Stream.of("--namespace=" + NAMESPACE), Stream.of(arguments))
                         .toArray(String[]::new))
                 .orThrow();
     }

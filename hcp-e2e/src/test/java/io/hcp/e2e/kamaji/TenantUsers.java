@@ -75,7 +75,7 @@ final class TenantUsers implements AutoCloseable {
                         "--output=jsonpath={.data.config\\.conf}")
                 .replace("maxPerCore: null", "maxPerCore: 0")
                 .replaceAll("(tcp\\w+Timeout): null", "$1: 0s");
-        String unused = run(
+        var _ = run(
                 "patch",
                 "configmap",
                 "kube-proxy",
@@ -86,7 +86,7 @@ final class TenantUsers implements AutoCloseable {
     private JoinToken joinToken() throws NoSuchAlgorithmException {
         BootstrapToken token = BootstrapToken.generate(new SecureRandom());
         Instant expiry = Instant.now().plus(Duration.ofHours(1));
-        String unused = admin.apply(token.object(expiry, Map.of()).json()).orThrow();
+        var _ = admin.apply(token.object(expiry, Map.of()).json()).orThrow();
         Credential authority = Credential.parse(tenant.secret("acme-ca", "ca.crt"), tenant.secret("acme-ca", "ca.key"));
         byte[] hash = MessageDigest.getInstance("SHA-256")
                 .digest(authority.certificate().getPublicKey().getEncoded());
@@ -106,7 +106,7 @@ final class TenantUsers implements AutoCloseable {
         assertThat(whoIs(withToken, "--tls-server-name=acme.example.com"))
                 .isEqualTo("system:serviceaccount:shop:default");
         for (String addon : List.of("daemonset/konnectivity-agent", "daemonset/kube-proxy")) {
-            String unused = admin.run(LIMIT, "rollout", "status", addon, "--namespace=kube-system", "--timeout=240s")
+            var _ = admin.run(LIMIT, "rollout", "status", addon, "--namespace=kube-system", "--timeout=240s")
                     .orThrow();
         }
         await().atMost(LIMIT)

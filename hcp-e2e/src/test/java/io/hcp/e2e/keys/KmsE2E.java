@@ -67,7 +67,7 @@ class KmsE2E {
             hcp.install();
             ControlPlane tenant = hcp.apply(LOCAL).awaitReady(LIMIT);
             try (Kubectl kubectl = new Kubectl(tenant.kubeconfig(k -> {}))) {
-                String unused = kubectl.apply(DEFINITION).orThrow()
+                var _ = kubectl.apply(DEFINITION).orThrow()
                         + kubectl.run("wait", "crd/widgets.example.com", "--for=condition=Established")
                                 .orThrow()
                         + kubectl.apply("{apiVersion: example.com/v1, kind: Widget, metadata: {name: one}}")

@@ -82,7 +82,7 @@ final class KmsPlugin {
         }
         copy("kms-plugin.go", directory.resolve("main.go"));
         Path program = directory.resolve("kms-plugin");
-        String unused = CommandLine.run(
+        var _ = CommandLine.run(
                         LIMIT,
                         Map.of("CGO_ENABLED", "0"),
                         List.of(

@@ -21,15 +21,14 @@ final class RepeatedExec implements AutoCloseable {
     /** Failures during kubelet restarts are counted separately, because a restarting kubelet refuses connections. */
     RepeatedExec(TenantWithNodes tenant, BooleanSupplier kubeletsRestart) {
         for (String pod : tenant.pods().names()) {
-            var unused =
-                    threads.scheduleWithFixedDelay(() -> call(tenant, pod, kubeletsRestart), 0, 1, TimeUnit.SECONDS);
+            var _ = threads.scheduleWithFixedDelay(() -> call(tenant, pod, kubeletsRestart), 0, 1, TimeUnit.SECONDS);
         }
     }
 
     private void call(TenantWithNodes tenant, String pod, BooleanSupplier kubeletsRestart) {
         calls.incrementAndGet();
         try {
-            int unused = tenant.pods().exec(pod);
+            var _ = tenant.pods().exec(pod);
         } catch (Exception e) {
             String failure = "exec in " + pod + ": " + e + (e.getCause() == null ? "" : ", " + e.getCause());
             TenantWithNodes.tell(failure);

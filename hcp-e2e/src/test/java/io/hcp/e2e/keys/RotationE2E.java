@@ -67,7 +67,7 @@ class RotationE2E {
             tenant.join(VERSION, List.of(VERSION, VERSION));
             tenant.shutAndFill();
             tenant.assertServicesWork("first");
-            String unused = tenant.kubectl()
+            var _ = tenant.kubectl()
                     .run("create", "secret", "generic", "untouched", "--from-literal=a=b")
                     .orThrow();
             String identities = tenant.identities();

@@ -56,7 +56,7 @@ final class ShownPorts implements AutoCloseable {
         }
         count = all.size();
         all.forEach(port -> {
-            var unused = threads.scheduleWithFixedDelay(() -> look(port), 0, 1, TimeUnit.SECONDS);
+            var _ = threads.scheduleWithFixedDelay(() -> look(port), 0, 1, TimeUnit.SECONDS);
         });
     }
 

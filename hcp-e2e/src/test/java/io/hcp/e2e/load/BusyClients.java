@@ -119,6 +119,6 @@ public final class BusyClients implements AutoCloseable {
 
     @Override
     public void close() {
-        var unused = threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
+        var _ = threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

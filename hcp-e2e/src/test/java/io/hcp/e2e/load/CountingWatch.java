@@ -32,7 +32,7 @@ final class CountingWatch {
                         .getMetadata()
                         .getResourceVersion();
         stream = client.send(Request.get(path + "&watch=true&resourceVersion=" + version), this::onEvent);
-        var unused = stream.whenComplete((ignored, problem) -> {
+        var _ = stream.whenComplete((ignored, problem) -> {
             if (problem == null || problem instanceof ResponseHandler.NotProcessedException) {
                 resumptions.incrementAndGet();
                 start();

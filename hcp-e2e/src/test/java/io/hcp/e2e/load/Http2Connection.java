@@ -79,7 +79,7 @@ final class Http2Connection {
                 .connect(access.endpoint().getHost(), access.endpoint().getPort())
                 .addListener(connect -> failUnless(connect.isSuccess(), "connect", connect.cause()))
                 .channel();
-        var unused = tls.handshakeFuture().addListener(handshake -> {
+        var _ = tls.handshakeFuture().addListener(handshake -> {
             failUnless(handshake.isSuccess(), "TLS", handshake.cause());
             connected.complete(null);
         });
@@ -113,11 +113,11 @@ final class Http2Connection {
     CompletableFuture<Void> send(Request request, Consumer<String> lines) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         openStreams.incrementAndGet();
-        var unusedRelease = done.whenComplete((ignored, failure) -> {
+        var _ = done.whenComplete((ignored, failure) -> {
             openStreams.decrementAndGet();
             closeIfDrained();
         });
-        var unusedStart = connected.whenComplete((ignored, failure) -> {
+        var _ = connected.whenComplete((ignored, failure) -> {
             if (failure == null) {
                 channel.eventLoop().execute(() -> open(request, lines, done));
             } else {
@@ -135,7 +135,7 @@ final class Http2Connection {
         var opening = new Http2StreamChannelBootstrap(channel)
                 .handler(new ResponseHandler(lines, done, this))
                 .open();
-        var unused = opening.addListener(opened -> {
+        var _ = opening.addListener(opened -> {
             if (opened.isSuccess()) {
                 write(opening.getNow(), request, done);
             } else {
@@ -154,13 +154,13 @@ final class Http2Connection {
                         "content-type",
                         request.method().equals("PATCH") ? "application/merge-patch+json" : "application/json");
         byte[] body = request.body().getBytes(StandardCharsets.UTF_8);
-        var unusedHeaders = stream.write(new DefaultHttp2HeadersFrame(headers, body.length == 0));
+        var _ = stream.write(new DefaultHttp2HeadersFrame(headers, body.length == 0));
         if (body.length > 0) {
-            var unusedBody = stream.write(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(body), true));
+            var _ = stream.write(new DefaultHttp2DataFrame(Unpooled.wrappedBuffer(body), true));
         }
         stream.flush();
-        var unusedClose = done.whenComplete((ignored, failure) -> {
-            var unused = stream.close();
+        var _ = done.whenComplete((ignored, failure) -> {
+            var _ = stream.close();
         });
     }
 
@@ -176,7 +176,7 @@ final class Http2Connection {
 
     private void closeIfDrained() {
         if (retired && openStreams.get() == 0) {
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 
@@ -204,8 +204,8 @@ final class Http2Connection {
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (event instanceof IdleStateEvent) {
                 long before = reads;
-                var unusedPing = context.writeAndFlush(new DefaultHttp2PingFrame(before));
-                var unusedCheck = context.executor()
+                var _ = context.writeAndFlush(new DefaultHttp2PingFrame(before));
+                var _ = context.executor()
                         .schedule(() -> closeUnlessReadSince(before), PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
             }
         }
@@ -224,7 +224,7 @@ final class Http2Connection {
         private void abort(String reason) {
             closeReason = reason;
             retired = true;
-            var unused = channel.close();
+            var _ = channel.close();
         }
     }
 }

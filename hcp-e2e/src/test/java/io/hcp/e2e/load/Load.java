@@ -112,7 +112,7 @@ public final class Load implements AutoCloseable {
         boolean write = options.readPath.isEmpty() && turn % options.writeEvery == 0;
         Request request = write ? new Request("POST", collection, object(name)) : Request.get(readPath);
         LongLivedClient client = clients.get((write ? turn / options.writeEvery : turn) % clients.size());
-        var unused = send(kind, client, request)
+        var _ = send(kind, client, request)
                 .exceptionallyCompose(failure -> {
                     if (!(failure instanceof ResponseHandler.NotProcessedException)) {
                         return CompletableFuture.failedFuture(failure);
@@ -249,6 +249,6 @@ public final class Load implements AutoCloseable {
     public void close() {
         watches.close();
         schedules.forEach(schedule -> schedule.cancel(false));
-        var unused = threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
+        var _ = threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

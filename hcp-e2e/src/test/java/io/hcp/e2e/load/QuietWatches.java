@@ -34,7 +34,7 @@ public final class QuietWatches implements AutoCloseable {
             ResumingWatch watch =
                     new ResumingWatch(client, threads, "/apis/apps/v1/daemonsets?limit=500", counter, failure -> {});
             watches.add(watch);
-            var unused = threads.schedule(watch::start, second, TimeUnit.SECONDS);
+            var _ = threads.schedule(watch::start, second, TimeUnit.SECONDS);
         }
     }
 
@@ -49,6 +49,6 @@ public final class QuietWatches implements AutoCloseable {
     @Override
     public void close() {
         watches.forEach(ResumingWatch::close);
-        var unused = threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
+        var _ = threads.shutdownGracefully(0, 10, TimeUnit.SECONDS).awaitUninterruptibly();
     }
 }

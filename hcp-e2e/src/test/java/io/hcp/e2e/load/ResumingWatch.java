@@ -62,7 +62,7 @@ final class ResumingWatch {
         stream = version.isEmpty()
                 ? client.send(Request.get(path), this::onList)
                 : client.send(Request.get(watch), this::onEvent);
-        var unused = stream.whenComplete((ignored, failure) -> onEnd(failure));
+        var _ = stream.whenComplete((ignored, failure) -> onEnd(failure));
     }
 
     private void onEnd(@Nullable Throwable failure) {
@@ -74,7 +74,7 @@ final class ResumingWatch {
         if (broke) {
             failures.accept(String.valueOf(failure));
         }
-        var unused = timer.schedule(this::start, broke ? BACKOFF_MILLIS : 0, TimeUnit.MILLISECONDS);
+        var _ = timer.schedule(this::start, broke ? BACKOFF_MILLIS : 0, TimeUnit.MILLISECONDS);
     }
 
     private void onList(String line) {

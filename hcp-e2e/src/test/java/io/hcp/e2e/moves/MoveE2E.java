@@ -158,9 +158,8 @@ class MoveE2E {
                         secret -> assertThat(Long.parseLong(secret.getMetadata().getResourceVersion()))
                                 .isGreaterThan(before));
         long begun = System.nanoTime();
-        String unused =
-                tenant.kubectl().run("rollout", "restart", "deployment/web").orThrow();
-        unused = tenant.rollout("default", "deployment/web");
+        var _ = tenant.kubectl().run("rollout", "restart", "deployment/web").orThrow();
+        var _ = tenant.rollout("default", "deployment/web");
         System.out.printf(
                 "  %s: down for %d s; new pods ran after %d s; %s%n",
                 direction,
@@ -235,19 +234,20 @@ class MoveE2E {
 
     /** Writes to etcd, because the API would take minutes. kube-apiserver also reads objects that are stored as JSON. */
     private static void fill(RealStore etcd, String prefix, int objects) {
-        String json =
-                "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"map-%d\",\"namespace\":\"bulk\",\"uid\":\"%s\"},\"data\":{\"text\":\"%s\"}}";
         try (EtcdClient root = etcd.asRoot()) {
             for (int first = 0; first < objects; first += 100) {
-                long unused = root.keys()
+                var _ = root.keys()
                         .put(IntStream.range(first, first + 100)
                                 .mapToObj(i -> new KeyValue(
-                                        Octets.utf8(prefix + "map-" + i),
-                                        Octets.utf8(json.formatted(i, new UUID(0, i), "x".repeat(1_300))),
-                                        0))
+                                        Octets.utf8(prefix + "map-" + i), Octets.utf8(configMapJson(i)), 0))
                                 .toList());
             }
         }
+    }
+
+    private static String configMapJson(int index) {
+        return "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"map-%d\",\"namespace\":\"bulk\",\"uid\":\"%s\"},\"data\":{\"text\":\"%s\"}}"
+                .formatted(index, new UUID(0, index), "x".repeat(1_300));
     }
 
     /** The shared etcd still has its copy, which is the baseline's source. */

@@ -67,7 +67,7 @@ class FullStrengthE2E {
 
     private static void replace(RedundantTenant tenant, UnderNode victim, TestReporter reporter) {
         UnderCluster cluster = tenant.operator().cluster();
-        UnderNode unused = cluster.addNode();
+        var _ = cluster.addNode();
         long begun = System.nanoTime();
         cluster.client().nodes().withName(victim.name()).delete();
         awaitThat(() -> tenant.ready(RedundantTenant.MEMBER).size() == 3);

@@ -4,6 +4,7 @@ import static io.hcp.e2e.support.pods.Screen.tell;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.errorprone.annotations.FormatMethod;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -395,6 +396,7 @@ class PodsHaE2E {
         return (System.nanoTime() - begun) / 1e9;
     }
 
+    @FormatMethod
     private static String text(String format, Object... arguments) {
         return String.format(Locale.ROOT, format, arguments);
     }

@@ -78,7 +78,7 @@ final class Mischief implements AutoCloseable {
                 .inform();
         deployments = client.apps().deployments().inNamespace(namespace).inform();
         tenants.forEach(this::pause);
-        var unused = thread.scheduleWithFixedDelay(this::look, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::look, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void pause(String tenant) {
@@ -153,7 +153,7 @@ final class Mischief implements AutoCloseable {
         Open drift = new Open(object, whole(found), state(object, found), Instant.now());
         if (object.equals("services/" + tenant)) {
             // Edit the Service instead of deleting it, since losing the tenant's address needs more than a repair.
-            var unused = client.resource(new ServiceBuilder((Service) found)
+            var _ = client.resource(new ServiceBuilder((Service) found)
                             .editMetadata()
                             .withResourceVersion(null)
                             .endMetadata()
@@ -165,7 +165,7 @@ final class Mischief implements AutoCloseable {
                             .build())
                     .update();
         } else if (found instanceof Deployment deployment) {
-            var unused = client.resource(new DeploymentBuilder(deployment)
+            var _ = client.resource(new DeploymentBuilder(deployment)
                             .editMetadata()
                             .withResourceVersion(null)
                             .endMetadata()
@@ -175,7 +175,7 @@ final class Mischief implements AutoCloseable {
                             .build())
                     .update();
         } else {
-            var unused = client.resource(found).delete();
+            var _ = client.resource(found).delete();
         }
         open.put(tenant, drift);
     }

@@ -127,10 +127,9 @@ class OperatorGuideE2E {
         guide.run("Join nodes");
         for (int i = 0; i < 2; i++) {
             TenantWorker worker = cluster.addWorker(OperatorCluster.EARLIER_MINOR, OperatorCluster.EARLIER_MINOR);
-            String unused =
-                    worker.exec("sh", "-c", "mv /etc/cni/net.d/* /etc/cni/").orThrow()
-                            + worker.runJoinCommand(Files.readString(terminal.file("root@" + worker.name())))
-                                    .orThrow();
+            var _ = worker.exec("sh", "-c", "mv /etc/cni/net.d/* /etc/cni/").orThrow()
+                    + worker.runJoinCommand(Files.readString(terminal.file("root@" + worker.name())))
+                            .orThrow();
             worker.shut();
         }
     }
@@ -143,7 +142,7 @@ class OperatorGuideE2E {
         guide.run("Take a snapshot");
         terminal.run("kubectl -n tenants delete tenantkubeconfig former");
         assertThat(guide.run("Restore it").strip()).endsWith("42");
-        double unused = awaitRefused(terminal, "former.kubeconfig");
+        var _ = awaitRefused(terminal, "former.kubeconfig");
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> terminal.attempt(IN_TENANT + "exec shell -- true").exitCode() == 0);
     }

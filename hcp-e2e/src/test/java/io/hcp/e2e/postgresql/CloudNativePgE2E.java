@@ -147,7 +147,7 @@ class CloudNativePgE2E {
     private static void killPrimary() {
         String primary = primary();
         say(primary + " is killed");
-        var unused = under().pods()
+        var _ = under().pods()
                 .inNamespace(NAMESPACE)
                 .withName(primary)
                 .withGracePeriod(0)
@@ -168,7 +168,7 @@ class CloudNativePgE2E {
                 .inContainer("postgres")
                 .writingOutput(out)
                 .exec("psql", "-Atc", sql)) {
-            int unused = query.exitCode().join();
+            var _ = query.exitCode().join();
         }
         return out.toString(StandardCharsets.UTF_8).lines().sorted().toList();
     }

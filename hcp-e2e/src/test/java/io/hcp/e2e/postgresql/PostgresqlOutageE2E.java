@@ -86,7 +86,7 @@ class PostgresqlOutageE2E {
                 String crash = tellBack("the server crashed", tenant);
 
                 over.set(true);
-                Object unused = writer.get();
+                var _ = writer.get();
                 Set<String> there = client.configMaps().inNamespace("default").list().getItems().stream()
                         .map(map -> map.getMetadata().getName())
                         .collect(Collectors.toSet());

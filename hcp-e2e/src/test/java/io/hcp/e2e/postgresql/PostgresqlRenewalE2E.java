@@ -109,7 +109,7 @@ class PostgresqlRenewalE2E {
      */
     private static void renewal(int number, ControlPlane tenant, PostgresServer server) {
         String before = serial(tenant);
-        String unused = await().atMost(LIMIT)
+        var _ = await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(5))
                 .until(() -> serial(tenant), serial -> !serial.equals(before));
         System.out.println("  " + Timeline.now() + " certificate " + number + " is issued");

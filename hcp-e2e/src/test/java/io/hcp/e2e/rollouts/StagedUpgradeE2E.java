@@ -144,7 +144,7 @@ class StagedUpgradeE2E {
                         .build())
                 .awaitReady(LIMIT);
         try (Kubectl kubectl = new Kubectl(old.kubeconfig(request -> {}))) {
-            String unused = kubectl.apply(
+            var _ = kubectl.apply(
                             "{apiVersion: storage.k8s.io/v1beta1, kind: VolumeAttributesClass, metadata: {name: fast}, driverName: example.com, parameters: {iops: '1'}}")
                     .orThrow();
         }
@@ -158,12 +158,12 @@ class StagedUpgradeE2E {
 
     private static void stopsAtKubeletImageAndRoom(TenantWithNodes tenant) {
         HostedControlPlanes hcp = tenant.hcp();
-        String unused = tenant.kubectl()
+        var _ = tenant.kubectl()
                 .apply(
                         "{apiVersion: v1, kind: Node, metadata: {name: ancient}, status: {nodeInfo: {kubeletVersion: v1.33.13}}}")
                 .orThrow();
         assertFails(hcp, Upgrade.to(LAST), "ancient (v1.33.13)");
-        unused = tenant.kubectl().run("delete", "node", "ancient").orThrow();
+        var _ = tenant.kubectl().run("delete", "node", "ancient").orThrow();
 
         assertFails(hcp, Upgrade.to("1.35.8"), ":v1.35.8");
 

@@ -33,8 +33,7 @@ public enum JitPriority {
                         Stream.of("renice", Integer.toString(niceness), "-p"),
                         Stream.of(threads).map(File::getName))
                 .toList();
-        String unused =
-                CommandLine.run(Duration.ofSeconds(10), Map.of(), command).orThrow();
+        var _ = CommandLine.run(Duration.ofSeconds(10), Map.of(), command).orThrow();
     }
 
     private static boolean isCompiler(File thread) {

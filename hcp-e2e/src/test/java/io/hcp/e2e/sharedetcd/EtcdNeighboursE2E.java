@@ -78,7 +78,7 @@ class EtcdNeighboursE2E {
                         .awaitReady(LIMIT);
             }
             fill(root, 2, FEW - 1);
-            Entry unused = letIn(hcp, store, root); // warms up the JVM
+            var _ = letIn(hcp, store, root); // warms up the JVM
             Entry few = letIn(hcp, store, root);
             fill(root, FEW - 1, ALL - 1);
             Entry all = letIn(hcp, store, root);
@@ -126,7 +126,7 @@ class EtcdNeighboursE2E {
             String id = id(number);
             new EtcdTenancy(root, id).ensure();
             for (int key = 0; key < KEYS; key += BATCH) {
-                long unused = root.keys()
+                var _ = root.keys()
                         .put(IntStream.range(key, key + BATCH)
                                 .mapToObj(i -> new KeyValue(Octets.utf8("/%s/%05d".formatted(id, i)), VALUE, 0))
                                 .toList());
@@ -165,7 +165,7 @@ class EtcdNeighboursE2E {
             for (int i = 0; i < CHANGES; i++) {
                 map.setData(Map.of("number", Integer.toString(i)));
                 long begun = System.nanoTime();
-                ConfigMap unused = client.resource(map).createOr(existing -> existing.update());
+                var _ = client.resource(map).createOr(existing -> existing.update());
                 times.add(System.nanoTime() - begun);
             }
             return Duration.ofNanos(times.stream().sorted().toList().get(CHANGES * 99 / 100));
@@ -180,7 +180,7 @@ class EtcdNeighboursE2E {
         CompletableFuture<TenantUsage> usage = CompletableFuture.supplyAsync(
                 () -> hcp.get("quiet").orElseThrow().usage(WINDOW));
         while (!usage.isDone()) {
-            Duration unused = changes(hcp, "quiet");
+            var _ = changes(hcp, "quiet");
         }
         Latency datastore = usage.join().api().flatMap(ApiUsage::datastore).orElseThrow();
         System.out.println("  reported meanwhile of the other tenant's datastore: " + datastore);
@@ -207,7 +207,7 @@ class EtcdNeighboursE2E {
                 Octets key = Octets.utf8("/" + id("noisy") + "/" + writer);
                 writers.execute(() -> {
                     while (!over.get()) {
-                        long unused = noisy.keys().put(List.of(new KeyValue(key, VALUE, 0)));
+                        var _ = noisy.keys().put(List.of(new KeyValue(key, VALUE, 0)));
                         writes.incrementAndGet();
                     }
                 });

@@ -29,7 +29,7 @@ final class ClientPod {
                         .withStringData(kubeconfigs)
                         .build())
                 .create();
-        String unusedApply = kubectl.apply("""
+        var _ = kubectl.apply("""
                 apiVersion: v1
                 kind: Pod
                 metadata: {name: client, namespace: default}
@@ -38,7 +38,7 @@ final class ClientPod {
                   - {name: client, image: "%s", volumeMounts: [{name: files, mountPath: /kubeconfigs}]}
                   volumes: [{name: files, secret: {secretName: client}}]
                 """.formatted(IMAGE.name())).orThrow();
-        String unused = kubectl.run("wait", "pod/client", "--for=condition=Ready", "--timeout=50s")
+        var _ = kubectl.run("wait", "pod/client", "--for=condition=Ready", "--timeout=50s")
                 .orThrow();
     }
 }

@@ -34,49 +34,12 @@ class EgressE2E {
     /** The error of an API server that connected to a plain HTTP server. */
     private static final String REACHED = "server gave HTTP response to HTTPS client";
 
-    private static final String SERVER = """
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: %s}
-            spec:
-              terminationGracePeriodSeconds: 1
-              containers:
-              - {name: web, image: "busybox:1", command: [sh, -c, "echo reached >/tmp/index.html; exec httpd -f -p 8000 -h /tmp"]}
-            """;
-
     /** An unscheduled pod. An administrator can set its IP address by patching its status. */
     private static final String POD = """
             apiVersion: v1
             kind: Pod
             metadata: {name: way}
             spec: {containers: [{name: a, image: "busybox:1"}]}
-            """;
-
-    private static final String AGGREGATED = """
-            apiVersion: v1
-            kind: Service
-            metadata: {name: way, namespace: default}
-            spec: {type: ExternalName, externalName: "%s"}
-            ---
-            apiVersion: apiregistration.k8s.io/v1
-            kind: APIService
-            metadata: {name: v1.way.example.com}
-            spec:
-              {group: way.example.com, version: v1, groupPriorityMinimum: 1000, versionPriority: 1, insecureSkipTLSVerify: true,
-               service: {name: way, namespace: default, port: 8000}}
-            """;
-
-    private static final String WEBHOOK = """
-            apiVersion: admissionregistration.k8s.io/v1
-            kind: ValidatingWebhookConfiguration
-            metadata: {name: way}
-            webhooks:
-            - name: way.example.com
-              clientConfig: {url: "https://%s:8000/"}
-              timeoutSeconds: 5
-              sideEffects: None
-              admissionReviewVersions: [v1]
-              rules: [{apiGroups: [""], apiVersions: [v1], resources: [configmaps], operations: [CREATE]}]
             """;
 
     @RegisterExtension
@@ -88,13 +51,25 @@ class EgressE2E {
     private String start(String name) {
         try (Kubectl kubectl = new Kubectl(UNDER.cluster().kubeconfig())) {
             await().atMost(LIMIT)
-                    .until(() -> kubectl.apply(SERVER.formatted(name)).exitCode()
+                    .until(() -> kubectl.apply(serverManifest(name)).exitCode()
                             == 0); // the default ServiceAccount may not exist yet
-            String unused = kubectl.run(LIMIT, "wait", "pod/" + name, "--for=condition=Ready", "--timeout=120s")
+            var _ = kubectl.run(LIMIT, "wait", "pod/" + name, "--for=condition=Ready", "--timeout=120s")
                     .orThrow();
         }
         Pod pod = under.pods().inNamespace("default").withName(name).get();
         return pod.getStatus().getPodIP();
+    }
+
+    private static String serverManifest(String name) {
+        return """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: %s}
+            spec:
+              terminationGracePeriodSeconds: 1
+              containers:
+              - {name: web, image: "busybox:1", command: [sh, -c, "echo reached >/tmp/index.html; exec httpd -f -p 8000 -h /tmp"]}
+            """.formatted(name);
     }
 
     @Test
@@ -141,20 +116,20 @@ class EgressE2E {
     private static boolean byPodProxy(Kubectl administrator, String server) {
         await().atMost(LIMIT).until(() -> administrator.apply(POD).exitCode() == 0);
         String status = "{\"status\": {\"podIP\": \"%1$s\", \"podIPs\": [{\"ip\": \"%1$s\"}]}}".formatted(server);
-        String unused = administrator
+        var _ = administrator
                 .run("patch", "pod", "way", "--subresource=status", "--patch=" + status)
                 .orThrow();
         String answer = administrator
                 .run("get", "--raw", "/api/v1/namespaces/default/pods/way:" + PORT + "/proxy/")
                 .output();
-        unused = administrator
+        var _ = administrator
                 .run("delete", "pod", "way", "--force", "--grace-period=0")
                 .output();
         return answer.equals("reached\n");
     }
 
     private static boolean byAggregatedApi(Kubectl administrator, String server) {
-        String unused = administrator.apply(AGGREGATED.formatted(server)).orThrow();
+        var _ = administrator.apply(aggregatedApiManifest(server)).orThrow();
         String[] condition = {
             "get",
             "apiservice",
@@ -163,19 +138,50 @@ class EgressE2E {
         };
         await().atMost(LIMIT).until(() -> administrator.run(condition).output().contains(server));
         String message = administrator.run(condition).output();
-        unused = administrator.run("delete", "apiservice", "v1.way.example.com").orThrow();
+        var _ = administrator.run("delete", "apiservice", "v1.way.example.com").orThrow();
         return message.contains(REACHED);
     }
 
+    private static String aggregatedApiManifest(String server) {
+        return """
+            apiVersion: v1
+            kind: Service
+            metadata: {name: way, namespace: default}
+            spec: {type: ExternalName, externalName: "%s"}
+            ---
+            apiVersion: apiregistration.k8s.io/v1
+            kind: APIService
+            metadata: {name: v1.way.example.com}
+            spec:
+              {group: way.example.com, version: v1, groupPriorityMinimum: 1000, versionPriority: 1, insecureSkipTLSVerify: true,
+               service: {name: way, namespace: default, port: 8000}}
+            """.formatted(server);
+    }
+
     private static boolean byWebhook(Kubectl administrator, String server) {
-        String unused = administrator.apply(WEBHOOK.formatted(server)).orThrow();
+        var _ = administrator.apply(webhookManifest(server)).orThrow();
         String[] create = {"create", "configmap", "any", "--dry-run=server"};
         await().atMost(LIMIT).until(() -> administrator.run(create).exitCode() != 0);
         String message = administrator.run(create).output();
-        unused = administrator
+        var _ = administrator
                 .run("delete", "validatingwebhookconfiguration", "way")
                 .orThrow();
         assertThat(message).contains(server);
         return message.contains(REACHED);
+    }
+
+    private static String webhookManifest(String server) {
+        return """
+            apiVersion: admissionregistration.k8s.io/v1
+            kind: ValidatingWebhookConfiguration
+            metadata: {name: way}
+            webhooks:
+            - name: way.example.com
+              clientConfig: {url: "https://%s:8000/"}
+              timeoutSeconds: 5
+              sideEffects: None
+              admissionReviewVersions: [v1]
+              rules: [{apiGroups: [""], apiVersions: [v1], resources: [configmaps], operations: [CREATE]}]
+            """.formatted(server);
     }
 }

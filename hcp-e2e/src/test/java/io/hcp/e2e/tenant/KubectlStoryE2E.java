@@ -32,17 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KubectlStoryE2E {
     private static final String NAMESPACE = "tenants";
     private static final Duration LIMIT = Duration.ofMinutes(5);
-    private static final String TENANT = """
-            apiVersion: hcp.io/v1alpha1
-            kind: TenantControlPlane
-            metadata:
-              name: %s
-            spec:
-              kubernetes:
-                version: %s
-              controlPlane:
-                replicas: 1
-            """;
 
     @RegisterExtension
     static final SharedCluster UNDER = SharedCluster.create();
@@ -92,7 +81,17 @@ class KubectlStoryE2E {
     }
 
     private static String described(String name) {
-        return TENANT.formatted(name, Programs.KUBERNETES_VERSION);
+        return """
+            apiVersion: hcp.io/v1alpha1
+            kind: TenantControlPlane
+            metadata:
+              name: %s
+            spec:
+              kubernetes:
+                version: %s
+              controlPlane:
+                replicas: 1
+            """.formatted(name, Programs.KUBERNETES_VERSION);
     }
 
     private static String withFlag(String flag) {

@@ -63,6 +63,6 @@ final class PathProxy implements AutoCloseable {
     public void close() {
         client.close();
         proxy.destroy();
-        var unused = proxy.onExit().join();
+        var _ = proxy.onExit().join();
     }
 }

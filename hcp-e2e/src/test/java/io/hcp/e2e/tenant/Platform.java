@@ -22,7 +22,7 @@ enum Platform {
         @Override
         Rules begin(UnderCluster cluster, String namespace) {
             KubernetesClient client = cluster.client();
-            var unused = client.namespaces()
+            var _ = client.namespaces()
                     .withName(namespace)
                     .edit(found -> new NamespaceBuilder(found)
                             .editMetadata()
@@ -77,7 +77,7 @@ enum Platform {
                     network.loadBalancerClass(NamedBalancers.CLASS).addCertSans(NamedBalancers.first("acme")));
         }
 
-        /** Uses the IP address, because this machine cannot resolve the host name. */
+        // Uses the IP address, because this machine cannot resolve the host name.
         @Override
         String usable(String kubeconfig) {
             return kubeconfig.replace(NamedBalancers.name("acme"), NamedBalancers.first("acme"));
@@ -97,7 +97,7 @@ enum Platform {
         private static final Map<String, String> ADDRESSES =
                 Map.of("acme", "10.203.240.220", "acme-tunnel", "10.203.240.221");
 
-        /** The nodes of the under cluster have IPv4 only: nothing serves the IPv6 address. */
+        // The nodes of the under cluster have IPv4 only: nothing serves the IPv6 address.
         @Override
         Rules begin(UnderCluster cluster, String namespace) {
             KubernetesClient client = cluster.client();

@@ -56,7 +56,7 @@ class PlatformsE2E {
         create(namespace);
         try (Platform.Rules rules = platform.begin(UNDER.cluster(), namespace);
                 HostedControlPlanes hcp = in(namespace, rules.client())) {
-            var unused = hcp.install();
+            var _ = hcp.install();
             TenantControlPlane spec = platform.described(
                     TenantWithNodes.described(VERSION, 1).withAddons(addons -> addons.metricsServer(false)));
             try (TenantWithNodes tenant = new TenantWithNodes(UNDER.cluster(), hcp, spec, platform::usable)) {
@@ -82,7 +82,7 @@ class PlatformsE2E {
     }
 
     private static void create(String namespace) {
-        var unused = UNDER.cluster()
+        var _ = UNDER.cluster()
                 .client()
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -100,7 +100,7 @@ class PlatformsE2E {
                 hcp.delete("acme").await(LIMIT);
             }
         }
-        var unused = client.namespaces().withName(namespace).delete();
+        var _ = client.namespaces().withName(namespace).delete();
     }
 
     @AfterAll

@@ -101,7 +101,7 @@ class PodsE2E {
             tell(line(kubectl.run("label", "node", node.name(), TenantPods.POOL + "=tenants")
                     .orThrow()));
         }
-        String last = pool.get(pool.size() - 1).name();
+        String last = pool.getLast().name();
         tell(line(kubectl.run("taint", "node", last, TenantPods.POOL + "=tenants:NoSchedule")
                 .orThrow()));
         try (Tenants tenants = new Tenants(cluster, NAMESPACE, "install")) {

@@ -139,7 +139,7 @@ class PodsRepairE2E {
                     .split(" ", -1)[0];
             patch = patch.replace("KEY", key);
         }
-        String unused = run("patch", object, "--type=merge", "--patch=" + patch);
+        var _ = run("patch", object, "--type=merge", "--patch=" + patch);
     }
 
     /** The next reconcile finds it, and afterwards nothing is left to do. */
@@ -148,7 +148,7 @@ class PodsRepairE2E {
         assertThat(plan.isEmpty()).as(what).isFalse();
         hcp.reconcile(NAME).await(LIMIT);
         assertThat(hcp.plan(NAME).isEmpty()).as("%s: %s", what, hcp.plan(NAME)).isTrue();
-        String unused = run("get", object);
+        var _ = run("get", object);
         await().atMost(LIMIT).untilAsserted(() -> assertThat(phase()).isEqualTo("Ready"));
         tell(what + ": " + plan.steps().get(0).id() + ", " + plan.steps().get(0).reason());
     }
@@ -171,7 +171,7 @@ class PodsRepairE2E {
                 .inNamespace(NAMESPACE)
                 .withName(name)
                 .get();
-        String unused = run("delete", object);
+        var _ = run("delete", object);
         assertThatThrownBy(() -> hcp.reconcile(NAME).await(LIMIT))
                 .isInstanceOfSatisfying(HcpException.class, refused -> {
                     assertThat(refused).hasMessageContaining(name);

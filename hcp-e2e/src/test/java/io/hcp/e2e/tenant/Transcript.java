@@ -17,7 +17,7 @@ final class Transcript implements AutoCloseable {
     Transcript(Kubectl kubectl, String namespace) {
         this.kubectl = kubectl;
         this.namespace = namespace;
-        var unused = scheduler.scheduleAtFixedRate(this::look, 0, 1, TimeUnit.SECONDS);
+        var _ = scheduler.scheduleAtFixedRate(this::look, 0, 1, TimeUnit.SECONDS);
     }
 
     private void look() {

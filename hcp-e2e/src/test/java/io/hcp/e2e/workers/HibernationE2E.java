@@ -97,7 +97,7 @@ class HibernationE2E {
                 TenantWithNodes tenant = new TenantWithNodes(cluster, hcp, spec, UnaryOperator.identity())) {
             hcp.apply(etcd.describe());
             hcp.apply(postgresql.describe(secrets));
-            String unused = tenant.kubectl().apply(SHORT_TOKENS).orThrow();
+            var _ = tenant.kubectl().apply(SHORT_TOKENS).orThrow();
             tenant.join(VERSION, List.of(VERSION, VERSION));
             tenant.shutAndFill();
             assertThat(tokenLifetimes(tenant)).containsExactly(TOKENS, TOKENS);
@@ -208,12 +208,12 @@ class HibernationE2E {
                 .map(web ->
                         CompletableFuture.supplyAsync(() -> secondsUntil(kubectl, begun, "exec", web, "--", "true")))
                 .toList();
-        String unused = kubectl.run("run", "new", "--image=" + Image.BUSYBOX, "--", "sleep", "600")
+        var _ = kubectl.run("run", "new", "--image=" + Image.BUSYBOX, "--", "sleep", "600")
                 .orThrow();
         double pod = secondsUntil(kubectl, begun, "wait", "pod/new", "--for=condition=Ready", "--timeout=5s");
         double exec = execs.stream().mapToDouble(CompletableFuture::join).max().orElseThrow();
         waking.awaitReady(LIMIT);
-        unused = kubectl.run("delete", "pod/new", "--grace-period=1").orThrow();
+        var _ = kubectl.run("delete", "pod/new", "--grace-period=1").orThrow();
         return List.of(api, pod, exec);
     }
 

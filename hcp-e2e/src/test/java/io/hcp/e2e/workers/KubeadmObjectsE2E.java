@@ -50,19 +50,6 @@ class KubeadmObjectsE2E {
     private static final Set<String> NOTHING = Set.of("null", "false", "0", "0s");
     private static final Path LISTS = Checkout.TOP.resolve("hcp-e2e/src/test/resources/io/hcp/e2e/workers");
 
-    private static final String CONFIGURATION = """
-            apiVersion: kubeadm.k8s.io/v1beta4
-            kind: InitConfiguration
-            localAPIEndpoint: {advertiseAddress: 192.0.2.1, bindPort: %2$d}
-            nodeRegistration: {criSocket: "unix:///run/containerd/containerd.sock"}
-            ---
-            apiVersion: kubeadm.k8s.io/v1beta4
-            kind: ClusterConfiguration
-            kubernetesVersion: v%1$s
-            controlPlaneEndpoint: "127.0.0.1:%2$d"
-            networking: {podSubnet: 10.244.0.0/16}
-            """;
-
     @TempDir
     Path directory;
 
@@ -84,7 +71,7 @@ class KubeadmObjectsE2E {
             try (Kubectl kubectl = new Kubectl(Files.readString(config))) {
                 made.joinToken(Duration.ofHours(1));
                 for (TenantObject object : objects) {
-                    String unused = kubectl.apply(object.json()).orThrow();
+                    var _ = kubectl.apply(object.json()).orThrow();
                 }
                 objects.forEach(object -> ours.putAll(Fields.of(kubectl, object)));
                 objects.stream()
@@ -128,7 +115,7 @@ class KubeadmObjectsE2E {
     private void kubeadm(String version, Path config, int port) throws IOException {
         Program program = new Program("kubeadm", version);
         String kubeadm = Programs.provide(List.of(program)).get(program) + "";
-        Path specified = Files.writeString(directory.resolve("kubeadm.yaml"), CONFIGURATION.formatted(version, port));
+        Path specified = Files.writeString(directory.resolve("kubeadm.yaml"), kubeadmConfiguration(version, port));
         for (String phase : List.of("upload-config all", "bootstrap-token", "addon all")) {
             List<String> words = new ArrayList<>(List.of(kubeadm, "init", "phase"));
             words.addAll(List.of(phase.split(" ")));
@@ -138,6 +125,21 @@ class KubeadmObjectsE2E {
             assertThat(output.output()).as(phase).doesNotContain("unknown flag");
             output.output().lines().filter(line -> line.contains("rror")).forEach(System.out::println);
         }
+    }
+
+    private static String kubeadmConfiguration(String version, int port) {
+        return """
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: InitConfiguration
+            localAPIEndpoint: {advertiseAddress: 192.0.2.1, bindPort: %2$d}
+            nodeRegistration: {criSocket: "unix:///run/containerd/containerd.sock"}
+            ---
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: ClusterConfiguration
+            kubernetesVersion: v%1$s
+            controlPlaneEndpoint: "127.0.0.1:%2$d"
+            networking: {podSubnet: 10.244.0.0/16}
+            """.formatted(version, port);
     }
 
     private static List<String> differences(SortedMap<String, String> ours, SortedMap<String, String> theirs) {

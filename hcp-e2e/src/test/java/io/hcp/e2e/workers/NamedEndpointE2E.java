@@ -95,7 +95,7 @@ class NamedEndpointE2E {
     private static void loseFirstAddresses(TenantWorker worker) {
         for (String service : List.of("acme", "acme-tunnel")) {
             String address = NamedBalancers.first(service);
-            String unused = worker.exec(
+            var _ = worker.exec(
                             "bash",
                             "-euc",
                             "for chain in OUTPUT FORWARD; do iptables -I $chain -d " + address

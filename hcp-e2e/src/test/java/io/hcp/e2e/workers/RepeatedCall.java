@@ -25,7 +25,7 @@ final class RepeatedCall implements AutoCloseable {
         this.name = name;
         this.call = call;
         for (int caller = 0; caller < CALLERS; caller++) {
-            var unused = callers.scheduleAtFixedRate(
+            var _ = callers.scheduleAtFixedRate(
                     this::call, caller * PERIOD_MILLIS, CALLERS * PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
@@ -33,7 +33,7 @@ final class RepeatedCall implements AutoCloseable {
     private void call() {
         double second = (System.nanoTime() - begun) / 1e9;
         try {
-            Object unused = call.call();
+            var _ = call.call();
             count(List.of());
         } catch (Exception e) {
             count(List.of("%s after %.1f s: %s".formatted(name, second, e)));

@@ -19,6 +19,7 @@ import io.hcp.testbed.Programs;
 import io.hcp.testbed.under.TenantWorker;
 import io.hcp.testbed.under.image.Image;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -121,7 +122,8 @@ class TunnelE2E {
                 .isEqualTo("by kubectl cp");
         try (LocalPortForward forward =
                 tenant.client().pods().inNamespace("default").withName(pod).portForward(8080)) {
-            URL url = new URL("http://127.0.0.1:" + forward.getLocalPort() + "/");
+            URL url = URI.create("http://127.0.0.1:" + forward.getLocalPort() + "/")
+                    .toURL();
             assertThat(new String(url.openStream().readAllBytes(), StandardCharsets.UTF_8))
                     .startsWith("web-");
         }

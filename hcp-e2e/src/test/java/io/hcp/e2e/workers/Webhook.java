@@ -24,7 +24,24 @@ final class Webhook {
     private static final Duration LIFE = Duration.ofHours(2);
     private static final String HOST = "webhook." + NAMESPACE + ".svc";
 
-    private static final String REGISTRATION = """
+    /** Inserted into MetalLB's Deployment, directly after its only container. */
+    private static final String CERTIFICATE = """
+                    volumeMounts:
+                    - {name: certificate, mountPath: /tmp/k8s-webhook-server/serving-certs, readOnly: true}
+                  volumes:
+                  - name: certificate
+                    secret: {secretName: webhook}
+                  nodeSelector:
+            """;
+
+    private Webhook() {}
+
+    static void deploy(Kubectl kubectl) {
+        CertificateAuthority authority = CertificateAuthority.create("webhook", LIFE, Clock.systemUTC());
+        Credential server =
+                authority.issue(CertificateTemplate.server(HOST, LIFE).withDnsNames(HOST), Clock.systemUTC());
+        var _ = kubectl.apply(manifests()).orThrow();
+        String registered = kubectl.apply("""
             apiVersion: v1
             kind: Secret
             metadata: {name: webhook, namespace: metallb-system}
@@ -50,29 +67,10 @@ final class Webhook {
                 service: {name: webhook, namespace: metallb-system, path: /validate-metallb-io-v1beta1-ipaddresspool}
               rules:
               - {apiGroups: [metallb.io], apiVersions: [v1beta1], operations: [CREATE, UPDATE], resources: [ipaddresspools]}
-            """;
-
-    /** Inserted into MetalLB's Deployment, directly after its only container. */
-    private static final String CERTIFICATE = """
-                    volumeMounts:
-                    - {name: certificate, mountPath: /tmp/k8s-webhook-server/serving-certs, readOnly: true}
-                  volumes:
-                  - name: certificate
-                    secret: {secretName: webhook}
-                  nodeSelector:
-            """;
-
-    private Webhook() {}
-
-    static void deploy(Kubectl kubectl) {
-        CertificateAuthority authority = CertificateAuthority.create("webhook", LIFE, Clock.systemUTC());
-        Credential server =
-                authority.issue(CertificateTemplate.server(HOST, LIFE).withDnsNames(HOST), Clock.systemUTC());
-        String unused = kubectl.apply(manifests()).orThrow();
-        String registered = kubectl.apply(REGISTRATION.formatted(
-                        base64(server.certificatePem()),
-                        base64(server.keyPem()),
-                        base64(authority.credential().certificatePem())))
+            """.formatted(
+                                base64(server.certificatePem()),
+                                base64(server.keyPem()),
+                                base64(authority.credential().certificatePem())))
                 .orThrow();
         System.out.println("  " + registered.lines().collect(Collectors.joining(", ")));
     }

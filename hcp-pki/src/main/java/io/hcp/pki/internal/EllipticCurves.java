@@ -13,9 +13,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * Chooses the implementation that generates elliptic-curve keys and signs with them. If the JVM's preferred provider is
- * the default, SunEC, Bouncy Castle is used instead: it signs six times as fast as SunEC on Java 17, and twice as fast
- * on Java 25. Any other preferred provider is kept, because the user configured it on purpose, for example for FIPS
- * 140.
+ * the default, SunEC, Bouncy Castle is used instead: it signs twice as fast as SunEC on Java 25. Any other preferred
+ * provider is kept, because the user configured it on purpose, for example for FIPS 140.
  */
 public final class EllipticCurves {
     private static final String OWN = "SunEC";
@@ -29,7 +28,7 @@ public final class EllipticCurves {
 
     private static boolean isThere(String name) {
         try {
-            Class<?> unused = Class.forName(name, false, EllipticCurves.class.getClassLoader());
+            var _ = Class.forName(name, false, EllipticCurves.class.getClassLoader());
             return true;
         } catch (ClassNotFoundException e) {
             return false;

@@ -54,7 +54,7 @@ public final class LocalBench {
             hcp.apply(tenant("bench")).awaitReady(BUILD_LIMIT);
             BareControlPlane floor = BareControlPlane.like(directory.resolve("tenants/bench"), bare);
             hcp.delete("bench").await(LIMIT);
-            double unused = floor.secondsToReady();
+            var _ = floor.secondsToReady();
             for (int round = 0; round < rounds; round++) {
                 long begun = System.nanoTime();
                 hcp.apply(tenant("bench")).awaitReady(LIMIT);
@@ -80,8 +80,8 @@ public final class LocalBench {
         List<Double> ours = new ArrayList<>();
         List<Double> theirs = new ArrayList<>();
         try {
-            double unusedOurs = secondsForPki();
-            double unusedTheirs = secondsForKubeadm(directory.resolve("warm-up"));
+            var _ = secondsForPki();
+            var _ = secondsForKubeadm(directory.resolve("warm-up"));
             for (int round = 0; round < rounds; round++) {
                 ours.add(secondsForPki());
                 theirs.add(secondsForKubeadm(directory.resolve("round-" + round)));

@@ -112,9 +112,9 @@ public final class PkiBench {
         int keys = leaves.size() + 3 + 1;
         Path configuration = kubeadmConfiguration();
         for (int i = 0; i < (algorithm == KeyAlgorithm.ECDSA_P256 ? WARM_UP : 1); i++) {
-            double unused = ours(leaves, "warm-up-" + i);
+            var _ = ours(leaves, "warm-up-" + i);
         }
-        double unusedFloor = run(keys, key());
+        var _ = run(keys, key());
         List<Double> ours = new ArrayList<>();
         List<Double> floor = new ArrayList<>();
         List<Double> starts = new ArrayList<>();

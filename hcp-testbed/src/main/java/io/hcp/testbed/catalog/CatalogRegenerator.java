@@ -27,8 +27,6 @@ import java.util.regex.Pattern;
  * catalog lists the flags, feature gates and defaults of each supported version.
  */
 public final class CatalogRegenerator {
-    private static final String DATA =
-            "hcp-core/engine/src/main/resources/io/hcp/core/internal/catalog/kubernetes-%s.yaml";
 
     private CatalogRegenerator() {}
 
@@ -51,7 +49,10 @@ public final class CatalogRegenerator {
         Path directory = Files.createTempDirectory("hcp-catalog-").toRealPath();
         try {
             SourceText.replace(
-                    top.resolve(DATA.formatted(minor)), ReleaseWriter.write(release(programs, directory)), out);
+                    top.resolve("hcp-core/engine/src/main/resources/io/hcp/core/internal/catalog/kubernetes-%s.yaml"
+                            .formatted(minor)),
+                    ReleaseWriter.write(release(programs, directory)),
+                    out);
         } finally {
             CommandLine.run(Duration.ofMinutes(1), Map.of(), List.of("rm", "-rf", directory.toString()))
                     .orThrow();

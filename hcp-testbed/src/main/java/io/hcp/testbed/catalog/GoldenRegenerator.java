@@ -12,7 +12,6 @@ import java.util.Map;
 
 /** Regenerates the golden file of kubeadm's output for one Kubernetes minor version. */
 public final class GoldenRegenerator {
-    private static final String GOLDEN = "hcp-testbed/src/test/resources/io/hcp/testbed/catalog/kubeadm-%s.txt";
 
     private GoldenRegenerator() {}
 
@@ -33,7 +32,10 @@ public final class GoldenRegenerator {
             String header = "# What kubeadm " + version
                     + " makes of one control plane; by examples/run regenerate-goldens " + minor + "\n\n";
             SourceText.replace(
-                    top.resolve(GOLDEN.formatted(minor)), header + KubeadmFacts.collect(programs, directory), out);
+                    top.resolve(
+                            "hcp-testbed/src/test/resources/io/hcp/testbed/catalog/kubeadm-%s.txt".formatted(minor)),
+                    header + KubeadmFacts.collect(programs, directory),
+                    out);
         } finally {
             CommandLine.run(Duration.ofMinutes(1), Map.of(), List.of("rm", "-rf", directory.toString()))
                     .orThrow();

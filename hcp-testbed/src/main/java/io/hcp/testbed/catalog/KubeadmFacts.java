@@ -1,5 +1,6 @@
 package io.hcp.testbed.catalog;
 
+import io.hcp.api.model.KubernetesVersion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,25 +22,6 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
  * and kubelet defaults that kubeadm generates in a {@link FactSheet}.
  */
 final class KubeadmFacts {
-    private static final String CONFIG = """
-            apiVersion: kubeadm.k8s.io/v1beta4
-            kind: InitConfiguration
-            localAPIEndpoint:
-              advertiseAddress: 192.0.2.1
-              bindPort: 6443
-            nodeRegistration:
-              name: acme
-              criSocket: unix:///run/containerd/containerd.sock
-            ---
-            apiVersion: kubeadm.k8s.io/v1beta4
-            kind: ClusterConfiguration
-            kubernetesVersion: v%1$s
-            certificatesDir: %2$s
-            encryptionAlgorithm: ECDSA-P256
-            networking:
-              podSubnet: 10.244.0.0/16
-              serviceSubnet: 10.96.0.0/12
-            """;
 
     private static final List<String> PROGRAMS =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
@@ -61,7 +43,7 @@ final class KubeadmFacts {
         Path pki = directory.resolve("pki");
         Path kubeconfigs = directory.resolve("kubeconfig");
         Path manifests = Files.createDirectories(directory.resolve("manifests"));
-        Path config = Files.writeString(directory.resolve("config.yaml"), CONFIG.formatted(programs.kubernetes(), pki));
+        Path config = Files.writeString(directory.resolve("config.yaml"), configuration(programs.kubernetes(), pki));
         phase(List.of("certs", "all", "--config=" + config));
         phase(List.of("kubeconfig", "all", "--config=" + config, "--kubeconfig-dir=" + kubeconfigs));
         phase(List.of("control-plane", "all", "--config=" + config, "--dry-run"));
@@ -77,6 +59,28 @@ final class KubeadmFacts {
         }
         addDefaults(sheet, KubeletDefaults.printedBy(programs));
         return sheet;
+    }
+
+    private static String configuration(KubernetesVersion version, Path pki) {
+        return """
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: InitConfiguration
+            localAPIEndpoint:
+              advertiseAddress: 192.0.2.1
+              bindPort: 6443
+            nodeRegistration:
+              name: acme
+              criSocket: unix:///run/containerd/containerd.sock
+            ---
+            apiVersion: kubeadm.k8s.io/v1beta4
+            kind: ClusterConfiguration
+            kubernetesVersion: v%1$s
+            certificatesDir: %2$s
+            encryptionAlgorithm: ECDSA-P256
+            networking:
+              podSubnet: 10.244.0.0/16
+              serviceSubnet: 10.96.0.0/12
+            """.formatted(version, pki);
     }
 
     /**

@@ -45,7 +45,7 @@ final class ReleasePrograms {
             throw new IllegalArgumentException("cannot build Kubernetes " + minor + "; the buildable versions are "
                     + Program.buildableVersions(KUBERNETES) + "; see docs/design/006-release-catalog.md");
         }
-        return versions.get(versions.size() - 1);
+        return versions.getLast();
     }
 
     KubernetesVersion kubernetes() {

@@ -62,9 +62,9 @@ public abstract class EtcdClusterContract extends EtcdContract {
     @Test
     void defragment_afterDeletion_givesSpaceBack() {
         for (int i = 0; i < 10; i++) {
-            long unused = keys().put(List.of(entry("/a/" + i, "x".repeat(500_000))));
+            var _ = keys().put(List.of(entry("/a/" + i, "x".repeat(500_000))));
         }
-        long unused = keys().delete(A);
+        var _ = keys().delete(A);
         keys().compact(cluster().status(endpoint()).revision());
         awaitStatus(status -> status.sizeBytes() > 4_000_000);
         cluster().defragment(endpoint());

@@ -71,10 +71,10 @@ public abstract class EtcdContract {
      * and {@code /ab/0}.
      */
     protected final void writeSome() {
-        long unused = keys().put(IntStream.range(0, 5)
+        var _ = keys().put(IntStream.range(0, 5)
                 .mapToObj(i -> entry("/a/" + i, "value " + i))
                 .toList());
-        unused = keys().put(List.of(entry("/a", "before"), entry("/a0", "after"), entry("/ab/0", "after")));
+        var _ = keys().put(List.of(entry("/a", "before"), entry("/a0", "after"), entry("/ab/0", "after")));
     }
 
     /**

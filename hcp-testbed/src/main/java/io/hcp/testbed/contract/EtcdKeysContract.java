@@ -23,8 +23,8 @@ public abstract class EtcdKeysContract extends EtcdContract {
     void read_pages_showOneMoment() {
         writeSome();
         KeyPage first = keys().read(A, EtcdKeys.LATEST, 3);
-        long unused = keys().delete(KeyRange.only(LAST));
-        unused = keys().put(List.of(entry("/a/3", "changed"), entry("/a/5", "new")));
+        var _ = keys().delete(KeyRange.only(LAST));
+        var _ = keys().put(List.of(entry("/a/3", "changed"), entry("/a/5", "new")));
 
         assertThat(first.more()).isTrue();
         assertThat(first.entries()).containsExactly(value(0), value(1), value(2));
@@ -101,7 +101,7 @@ public abstract class EtcdKeysContract extends EtcdContract {
     void lease_ofEntry_isToldWithTheEntry() {
         long lease = keys().grantLease(Duration.ofMinutes(5));
         KeyValue entry = new KeyValue(Octets.utf8("/a/event"), Octets.utf8("x"), lease);
-        long unused = keys().put(List.of(entry));
+        var _ = keys().put(List.of(entry));
         assertThat(keys().read(A, EtcdKeys.LATEST, 1).entries()).containsExactly(entry);
         assertThat(keys().remaining(lease).orElseThrow())
                 .isBetween(Duration.ofMinutes(4), Duration.ofMinutes(5).plusSeconds(1));

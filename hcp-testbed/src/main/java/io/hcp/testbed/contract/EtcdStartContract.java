@@ -106,7 +106,7 @@ public abstract class EtcdStartContract {
     private void grow(int joining, StartFlags flags) {
         try (EtcdClient etcd = hosts.connect(0)) {
             assertSoon(() -> {
-                Member unused = etcd.cluster().addLearner(Set.of(hosts.peerUrl(joining)));
+                var _ = etcd.cluster().addLearner(Set.of(hosts.peerUrl(joining)));
                 return true;
             });
             long learner =

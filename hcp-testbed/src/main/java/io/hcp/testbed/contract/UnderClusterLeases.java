@@ -65,7 +65,7 @@ public interface UnderClusterLeases extends UnderClusterFixture {
                     .isInstanceOfSatisfying(
                             HcpException.class, e -> assertThat(e.retryable()).isTrue());
             await().atMost(LIMIT).ignoreExceptionsInstanceOf(HcpException.class).until(() -> {
-                var unused = unreliable.objects().get(Kind.LEASE, "unanswered"); // This advances simulated time.
+                var _ = unreliable.objects().get(Kind.LEASE, "unanswered"); // This advances simulated time.
                 cluster().acquire("unanswered").close();
                 return true;
             });

@@ -76,7 +76,7 @@ final class AddOns {
     }
 
     private static void awaitReady(Resource<? extends HasMetadata> resource) {
-        var unused = resource.waitUntilReady(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = resource.waitUntilReady(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static List<String> notRunning(KubernetesClient client) {

@@ -32,7 +32,7 @@ final class NetworkPolicies {
     /** Applies the RBAC objects of kube-router. */
     static void authorize(KubernetesClient client) {
         try (InputStream in = NetworkPolicies.class.getResourceAsStream("kube-router.yaml")) {
-            var unused = client.load(in).serverSideApply();
+            var _ = client.load(in).serverSideApply();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

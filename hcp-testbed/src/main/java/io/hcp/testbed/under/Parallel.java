@@ -25,7 +25,7 @@ final class Parallel implements AutoCloseable {
     <T> void forEach(Collection<T> items, Consumer<T> work) {
         List<CompletableFuture<Void>> begun =
                 items.stream().map(item -> run(() -> work.accept(item))).toList();
-        Void unused = join(CompletableFuture.allOf(begun.toArray(CompletableFuture[]::new)));
+        var _ = join(CompletableFuture.allOf(begun.toArray(CompletableFuture[]::new)));
     }
 
     /** Waits for a task, and rethrows its runtime exception unwrapped. */

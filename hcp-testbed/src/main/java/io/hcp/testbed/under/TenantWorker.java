@@ -22,19 +22,6 @@ public final class TenantWorker {
     private static final Path PATCH = Path.of("etc/under/patches/kubeletconfiguration+strategic.yaml");
 
     /**
-     * A patch for the tenant's kubelet configuration. The worker needs its own cgroup root, and low eviction thresholds
-     * because it shares its disk with the host.
-     */
-    private static final String OWN = """
-            cgroupDriver: cgroupfs
-            cgroupRoot: /%s
-            failCgroupV1: false
-            failSwapOn: false
-            evictionHard: {memory.available: 100Mi, nodefs.available: 1%%, imagefs.available: 1%%}
-            imageGCHighThresholdPercent: 100
-            """;
-
-    /**
      * A shell loop that waits until containerd is ready. containerd accepts connections before it can serve them, and
      * kubeadm does not wait for it.
      */
@@ -60,14 +47,29 @@ public final class TenantWorker {
     void start(Collection<Path> programs) {
         Path etc = machine.directory().resolve("etc");
         NodeFiles.writeMachine(etc, index, name, "worker.sh", "nameserver " + Names.BRIDGE_ADDRESS + "\n");
-        Shell.write(machine.directory().resolve(PATCH), OWN.formatted(Names.namespace(index)));
+        Shell.write(machine.directory().resolve(PATCH), kubeletPatch(Names.namespace(index)));
         programs.forEach(machine::install);
         machine.start();
     }
 
+    /**
+     * A patch for the tenant's kubelet configuration. The worker needs its own cgroup root, and low eviction thresholds
+     * because it shares its disk with the host.
+     */
+    private static String kubeletPatch(String cgroupRoot) {
+        return """
+            cgroupDriver: cgroupfs
+            cgroupRoot: /%s
+            failCgroupV1: false
+            failSwapOn: false
+            evictionHard: {memory.available: 100Mi, nodefs.available: 1%%, imagefs.available: 1%%}
+            imageGCHighThresholdPercent: 100
+            """.formatted(cgroupRoot);
+    }
+
     /** Adds a route on the worker to a range of load balancer addresses that is outside the worker's own subnet. */
     void routeLoadBalancers(String range) {
-        String unused = exec("ip", "route", "replace", range, "dev", "eth0").orThrow();
+        var _ = exec("ip", "route", "replace", range, "dev", "eth0").orThrow();
     }
 
     /** Returns the node name, for example {@code worker-1}. */
@@ -126,7 +128,7 @@ public final class TenantWorker {
                   done
                 done
                 """.formatted(Names.MOST_NODES / 2, Names.MOST_NODES);
-        String unused = exec("bash", "-euc", rules).orThrow();
+        var _ = exec("bash", "-euc", rules).orThrow();
     }
 
     /** Returns the number of packets dropped since {@link #shut}. */

@@ -141,7 +141,7 @@ public final class UnderCluster implements AutoCloseable {
         }
         CompletableFuture<Void> addOns = parallel.run(() -> AddOns.apply(client()));
         addNodes(options.nodes());
-        Void unused = Parallel.join(addOns);
+        var _ = Parallel.join(addOns);
         AddOns.awaitReady(client(), this::say);
         say("the under cluster is ready");
     }

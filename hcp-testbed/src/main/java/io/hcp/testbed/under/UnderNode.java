@@ -99,7 +99,7 @@ public final class UnderNode {
     /** Makes the node schedulable again after {@link #drain}. */
     public void uncordon() {
         try (Kubectl kubectl = new Kubectl(cluster.kubeconfig())) {
-            String unused = kubectl.run("uncordon", name).orThrow();
+            var _ = kubectl.run("uncordon", name).orThrow();
         }
     }
 
@@ -161,7 +161,7 @@ public final class UnderNode {
      */
     public void awaitReady(boolean ready, Duration limit) {
         try {
-            Node unused = cluster.client()
+            var _ = cluster.client()
                     .nodes()
                     .withName(name)
                     .waitUntilCondition(node -> isReady(node) == ready, limit.toMillis(), TimeUnit.MILLISECONDS);

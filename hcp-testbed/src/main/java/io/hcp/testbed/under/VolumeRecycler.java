@@ -41,7 +41,7 @@ record VolumeRecycler(KubernetesClient client, Consumer<PersistentVolume> emptyi
     private void offerAgain(PersistentVolume released) {
         emptying.accept(released);
         try {
-            var unused = client.resource(new PersistentVolumeBuilder(released)
+            var _ = client.resource(new PersistentVolumeBuilder(released)
                             .editSpec()
                             .withClaimRef(null)
                             .endSpec()

@@ -109,12 +109,12 @@ class BucketFaultsIT {
         opened.forEach(S3Bucket::close);
         proxy.close();
         store.close();
-        String unused = Shell.script("rm -rf " + directory);
+        var _ = Shell.script("rm -rf " + directory);
     }
 
     private S3Bucket open(S3BucketBuilder builder) {
         opened.add(builder.build());
-        return opened.get(opened.size() - 1);
+        return opened.getLast();
     }
 
     private SnapshotBucket snapshots(String folder, String url, Duration timeout) {
@@ -166,7 +166,7 @@ class BucketFaultsIT {
         ExecutorService workers = Executors.newFixedThreadPool(CONCURRENT_CASES);
         try {
             for (Future<Injection> outcome : workers.invokeAll(cases)) {
-                Injection unused = outcome.get(); // throws if the case failed
+                var _ = outcome.get(); // throws if the case failed
             }
         } finally {
             workers.shutdownNow();

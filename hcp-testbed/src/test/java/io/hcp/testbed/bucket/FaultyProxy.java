@@ -60,10 +60,10 @@ final class FaultyProxy implements AutoCloseable {
 
     FaultyProxy(int target) throws IOException {
         this.target = target;
-        var unused = connections.submit(() -> {
+        var _ = connections.submit(() -> {
             while (true) {
                 Socket client = listener.accept();
-                var unusedEnd = connections.submit(() -> serve(client));
+                var _ = connections.submit(() -> serve(client));
             }
         });
     }

@@ -103,7 +103,7 @@ public final class ObjectStore implements AutoCloseable {
 
     /** Stops the server; its files stay. */
     public void stop() {
-        var unused = server.destroyForcibly().onExit().join();
+        var _ = server.destroyForcibly().onExit().join();
     }
 
     /** Starts the server again. */
@@ -177,6 +177,6 @@ public final class ObjectStore implements AutoCloseable {
     @Override
     public void close() {
         stop();
-        String unused = Shell.script("rm -rf " + directory);
+        var _ = Shell.script("rm -rf " + directory);
     }
 }

@@ -76,13 +76,13 @@ class RecoverCommandIT {
             acme = tenant.spec();
             olderSnapshot = east.take(tenant, KEY.recipient());
             betweenSnapshots = advanceClock();
-            Instant unused = advanceClock();
+            var _ = advanceClock();
             newerSnapshot = east.take(tenant, KEY.recipient());
-            String unusedGone = east.take(create(hcp, "gone"), KEY.recipient());
+            var _ = east.take(create(hcp, "gone"), KEY.recipient());
             DateTimeFormatter time =
                     DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
             site.folder("east").mark("gone-" + time.format(advanceClock()) + ".deleted");
-            String unusedGlobe = SnapshotBucket.in(site.folder("west"), directory.resolve("west"))
+            var _ = SnapshotBucket.in(site.folder("west"), directory.resolve("west"))
                     .take(create(hcp, "globe"), KEY.recipient());
         }
     }

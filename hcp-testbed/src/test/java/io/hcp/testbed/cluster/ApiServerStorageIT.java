@@ -115,7 +115,7 @@ class ApiServerStorageIT extends ApiServerStorageContract {
 
     @Override
     void createSecret(String name) {
-        String unused = kubectl.run("create", "secret", "generic", name).orThrow();
+        var _ = kubectl.run("create", "secret", "generic", name).orThrow();
     }
 
     @Override
@@ -129,7 +129,7 @@ class ApiServerStorageIT extends ApiServerStorageContract {
 
     @Override
     void patch(String name) {
-        String unused = kubectl.run("patch", "secret", name, "--type=merge", "--patch={}")
+        var _ = kubectl.run("patch", "secret", name, "--type=merge", "--patch={}")
                 .orThrow();
     }
 

@@ -31,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -97,10 +96,10 @@ public final class KamajiWorld {
                 "{\"metadata\": {\"finalizers\": [\"finalizer.kamaji.clastix.io/datastore-secret\"]}}");
         SharingWorld.asRoot(world, etcd -> {
             new EtcdTenancy(etcd, SCHEMA).ensure();
-            long unused = etcd.keys().put(List.of(DATA));
+            var _ = etcd.keys().put(List.of(DATA));
         });
         world.inside().change("acme", KUBELET_CONFIG, Optional.of(KUBELETS));
-        SortedMap<String, ClusterObject> unused = world.objects();
+        var _ = world.objects();
         world.time().advance(Duration.ofMinutes(1));
         original = described();
     }

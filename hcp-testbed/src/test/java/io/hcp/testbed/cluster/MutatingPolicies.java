@@ -17,7 +17,16 @@ public final class MutatingPolicies {
 
     private static final Duration SOON = Duration.ofMinutes(1);
 
-    private static final String POLICIES = """
+    private MutatingPolicies() {}
+
+    /** Creates the policies for a namespace, and waits until the API server enforces them. */
+    public static void create(KubernetesClient client, Kubectl kubectl, String namespace) {
+        var _ = kubectl.apply(manifests(namespace)).orThrow();
+        await().atMost(SOON).until(() -> isLabelled(client, namespace));
+    }
+
+    private static String manifests(String namespace) {
+        return """
             apiVersion: admissionregistration.k8s.io/v1
             kind: MutatingAdmissionPolicy
             metadata: {name: mirror}
@@ -70,14 +79,7 @@ public final class MutatingPolicies {
               policyName: labels
               matchResources:
                 namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %1$s}}
-            """;
-
-    private MutatingPolicies() {}
-
-    /** Creates the policies for a namespace, and waits until the API server enforces them. */
-    public static void create(KubernetesClient client, Kubectl kubectl, String namespace) {
-        String unused = kubectl.apply(POLICIES.formatted(namespace)).orThrow();
-        await().atMost(SOON).until(() -> isLabelled(client, namespace));
+            """.formatted(namespace);
     }
 
     private static boolean isLabelled(KubernetesClient client, String namespace) {
@@ -103,8 +105,7 @@ public final class MutatingPolicies {
 
     /** Deletes the policies, and waits until the API server no longer enforces them. */
     public static void delete(KubernetesClient client, Kubectl kubectl, String namespace) {
-        String unused = kubectl.run(
-                        "delete", "mutatingadmissionpolicies,mutatingadmissionpolicybindings", "mirror", "labels")
+        var _ = kubectl.run("delete", "mutatingadmissionpolicies,mutatingadmissionpolicybindings", "mirror", "labels")
                 .orThrow();
         await().atMost(SOON).until(() -> !isLabelled(client, namespace));
     }

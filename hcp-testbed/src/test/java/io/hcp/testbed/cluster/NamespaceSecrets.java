@@ -12,7 +12,7 @@ public record NamespaceSecrets(KubernetesClient client, String namespace)
         implements RealStore.Secrets, PostgresServer.Secrets {
     @Override
     public void write(String secret, String entry, String text) {
-        var unused = client.resource(new SecretBuilder()
+        var _ = client.resource(new SecretBuilder()
                         .withNewMetadata()
                         .withName(secret)
                         .withNamespace(namespace)

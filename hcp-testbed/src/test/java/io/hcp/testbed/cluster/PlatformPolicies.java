@@ -55,8 +55,50 @@ public final class PlatformPolicies {
                 namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %1$s}}
             """;
 
+    private PlatformPolicies() {}
+
+    /** Creates a ResourceQuota. */
+    public static void quota(KubernetesClient client, String namespace, String name, Map<String, String> hard) {
+        Map<String, Quantity> amounts = new TreeMap<>();
+        hard.forEach((resource, amount) -> amounts.put(resource, new Quantity(amount)));
+        var quota = client.resource(new ResourceQuotaBuilder()
+                .withNewMetadata()
+                .withName(name)
+                .withNamespace(namespace)
+                .endMetadata()
+                .withNewSpec()
+                .withHard(amounts)
+                .endSpec()
+                .build());
+        var _ = quota.create();
+        quota.waitUntilCondition(
+                found -> found != null
+                        && found.getStatus() != null
+                        && !found.getStatus().getHard().isEmpty(),
+                SOON.toSeconds(),
+                TimeUnit.SECONDS);
+    }
+
+    /** Refuses pods whose user or group is not of a range, and waits until the API server does so. */
+    public static void requireIdsOfNamespace(KubernetesClient client, String namespace, long first, long last) {
+        client.load(stream(IDS.formatted(namespace, first, last))).create();
+        await().atMost(SOON).until(() -> isRefused(client, namespace, last + 1));
+    }
+
+    /** Gives pods without a user and group those of the namespace, and waits until the API server does so. */
+    public static void assignIds(KubernetesClient client, String namespace, long first) {
+        client.load(stream(idAssignmentPolicy(namespace, first))).create();
+        awaitRule(() -> Objects.equals(
+                first,
+                tried(client, pod(namespace, null))
+                        .getSpec()
+                        .getSecurityContext()
+                        .getFsGroup()));
+    }
+
     /** Like OpenShift before validation, gives pods without a user or group id the first id of the namespace. */
-    private static final String ASSIGNED_IDS = """
+    private static String idAssignmentPolicy(String namespace, long first) {
+        return """
             apiVersion: admissionregistration.k8s.io/v1
             kind: MutatingAdmissionPolicy
             metadata: {name: assigned-ids}
@@ -83,10 +125,42 @@ public final class PlatformPolicies {
               policyName: assigned-ids
               matchResources:
                 namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %1$s}}
-            """;
+            """.formatted(namespace, first);
+    }
+
+    /** Changes the templates of workloads, and pods, and waits until the API server does so. */
+    public static void adjust(KubernetesClient client, String namespace) {
+        client.load(stream(adjustmentPolicies(namespace))).create();
+        Pod pod = pod(namespace, null);
+        awaitRule(() -> tried(client, pod).getSpec().getDnsConfig() != null);
+        Deployment deployment = new DeploymentBuilder()
+                .withNewMetadata()
+                .withName("program")
+                .withNamespace(namespace)
+                .endMetadata()
+                .withNewSpec()
+                .withNewSelector()
+                .addToMatchLabels(pod.getMetadata().getLabels())
+                .endSelector()
+                .withNewTemplate()
+                .withNewMetadata()
+                .addToLabels(pod.getMetadata().getLabels())
+                .endMetadata()
+                .withSpec(pod.getSpec())
+                .endTemplate()
+                .endSpec()
+                .build();
+        awaitRule(() -> !tried(client, deployment)
+                .getSpec()
+                .getTemplate()
+                .getSpec()
+                .getTolerations()
+                .isEmpty());
+    }
 
     /** Mutates workload templates as GKE Autopilot does, and pods as Kyverno does. */
-    private static final String ADJUSTMENTS = """
+    private static String adjustmentPolicies(String namespace) {
+        return """
             apiVersion: admissionregistration.k8s.io/v1
             kind: MutatingAdmissionPolicy
             metadata: {name: adjusted-templates}
@@ -143,77 +217,7 @@ public final class PlatformPolicies {
               policyName: adjusted-pods
               matchResources:
                 namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: %1$s}}
-            """;
-
-    private PlatformPolicies() {}
-
-    /** Creates a ResourceQuota. */
-    public static void quota(KubernetesClient client, String namespace, String name, Map<String, String> hard) {
-        Map<String, Quantity> amounts = new TreeMap<>();
-        hard.forEach((resource, amount) -> amounts.put(resource, new Quantity(amount)));
-        var quota = client.resource(new ResourceQuotaBuilder()
-                .withNewMetadata()
-                .withName(name)
-                .withNamespace(namespace)
-                .endMetadata()
-                .withNewSpec()
-                .withHard(amounts)
-                .endSpec()
-                .build());
-        var unused = quota.create();
-        quota.waitUntilCondition(
-                found -> found != null
-                        && found.getStatus() != null
-                        && !found.getStatus().getHard().isEmpty(),
-                SOON.toSeconds(),
-                TimeUnit.SECONDS);
-    }
-
-    /** Refuses pods whose user or group is not of a range, and waits until the API server does so. */
-    public static void requireIdsOfNamespace(KubernetesClient client, String namespace, long first, long last) {
-        client.load(stream(IDS.formatted(namespace, first, last))).create();
-        await().atMost(SOON).until(() -> isRefused(client, namespace, last + 1));
-    }
-
-    /** Gives pods without a user and group those of the namespace, and waits until the API server does so. */
-    public static void assignIds(KubernetesClient client, String namespace, long first) {
-        client.load(stream(ASSIGNED_IDS.formatted(namespace, first))).create();
-        awaitRule(() -> Objects.equals(
-                first,
-                tried(client, pod(namespace, null))
-                        .getSpec()
-                        .getSecurityContext()
-                        .getFsGroup()));
-    }
-
-    /** Changes the templates of workloads, and pods, and waits until the API server does so. */
-    public static void adjust(KubernetesClient client, String namespace) {
-        client.load(stream(ADJUSTMENTS.formatted(namespace))).create();
-        Pod pod = pod(namespace, null);
-        awaitRule(() -> tried(client, pod).getSpec().getDnsConfig() != null);
-        Deployment deployment = new DeploymentBuilder()
-                .withNewMetadata()
-                .withName("program")
-                .withNamespace(namespace)
-                .endMetadata()
-                .withNewSpec()
-                .withNewSelector()
-                .addToMatchLabels(pod.getMetadata().getLabels())
-                .endSelector()
-                .withNewTemplate()
-                .withNewMetadata()
-                .addToLabels(pod.getMetadata().getLabels())
-                .endMetadata()
-                .withSpec(pod.getSpec())
-                .endTemplate()
-                .endSpec()
-                .build();
-        awaitRule(() -> !tried(client, deployment)
-                .getSpec()
-                .getTemplate()
-                .getSpec()
-                .getTolerations()
-                .isEmpty());
+            """.formatted(namespace);
     }
 
     /** Pods are also refused while a new namespace has no ServiceAccount. */
@@ -263,7 +267,7 @@ public final class PlatformPolicies {
 
     private static boolean isRefused(KubernetesClient client, String namespace, long user) {
         try {
-            var unused = tried(client, pod(namespace, user));
+            var _ = tried(client, pod(namespace, user));
             return false;
         } catch (KubernetesClientException e) {
             return String.valueOf(e.getMessage()).contains("must be in the ranges");
@@ -272,9 +276,8 @@ public final class PlatformPolicies {
 
     /** Removes a quota, and the policy for ids. */
     public static void remove(KubernetesClient client, String namespace, String quota) {
-        var unused =
-                client.resourceQuotas().inNamespace(namespace).withName(quota).delete();
-        var unusedToo = client.load(stream(IDS.formatted(namespace, 0, 0))).delete();
+        var _ = client.resourceQuotas().inNamespace(namespace).withName(quota).delete();
+        var _ = client.load(stream(IDS.formatted(namespace, 0, 0))).delete();
     }
 
     private static ByteArrayInputStream stream(String yaml) {

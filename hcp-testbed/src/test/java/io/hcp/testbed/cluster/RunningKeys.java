@@ -94,7 +94,7 @@ public final class RunningKeys {
 
     private void requireReadable(String writer, String reader) {
         try {
-            ServiceAccountKey unused = ServiceAccountKey.parse(file(writer, "pki.sa.key"), file(reader, "pki.sa.pub"));
+            var _ = ServiceAccountKey.parse(file(writer, "pki.sa.key"), file(reader, "pki.sa.pub"));
         } catch (HcpException e) {
             violations.add("a replica refuses the tokens of another");
         }

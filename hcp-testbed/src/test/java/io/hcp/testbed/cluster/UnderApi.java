@@ -136,7 +136,7 @@ public final class UnderApi implements AutoCloseable {
                                 .orElseThrow())
                 .orElseThrow();
         server.destroyForcibly();
-        ProcessHandle unused = server.onExit().join();
+        var _ = server.onExit().join();
         under.awaitReady(LIMIT);
     }
 

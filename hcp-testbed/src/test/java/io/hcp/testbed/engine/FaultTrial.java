@@ -104,7 +104,7 @@ public record FaultTrial(Scenario scenario, Undisturbed undisturbed, Call call, 
             List<FakeMachine> asked = new ArrayList<>();
             FakeMachine first = world.machine().faults(Faults.at(call.number(), fault));
             try (Asked jvms = new Asked(world, first, asked, call.number() % 2 == 0)) {
-                int unused = scenario.ask().untilDone(world, jvms::next, ASKED);
+                var _ = scenario.ask().untilDone(world, jvms::next, ASKED);
             }
             WorldSnapshot.assertTidy(world);
             if (world.state(Scenario.TENANT).directory()) {

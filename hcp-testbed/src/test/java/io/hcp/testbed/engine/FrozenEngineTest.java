@@ -54,7 +54,7 @@ public class FrozenEngineTest {
     }
 
     /** The operation of the frozen JVM. */
-    private enum Work {
+    enum Work {
         CREATE,
         UPDATE,
         DELETE,
@@ -80,7 +80,7 @@ public class FrozenEngineTest {
     }
 
     /** The action of the other JVM in the meantime. */
-    private enum Meanwhile {
+    enum Meanwhile {
         FINISHED,
         DESCRIBED_OTHERWISE,
         DELETED,

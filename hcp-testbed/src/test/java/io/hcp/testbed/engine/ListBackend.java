@@ -183,7 +183,7 @@ record ListBackend(World world) implements ControlPlaneBackend {
 
         @Override
         public TenantHealth health() {
-            TenantControlPlane unused = requireDescription();
+            var _ = requireDescription();
             world.beforeHealth.run();
             List<String> missing = PARTS.stream()
                     .filter(part -> !world.running.contains(name + " " + part))
@@ -193,7 +193,7 @@ record ListBackend(World world) implements ControlPlaneBackend {
 
         @Override
         public URI endpoint() {
-            TenantControlPlane unused = requireDescription();
+            var _ = requireDescription();
             return URI.create("https://" + name + ".example:6443");
         }
 

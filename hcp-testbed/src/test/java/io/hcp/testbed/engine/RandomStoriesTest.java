@@ -8,7 +8,7 @@ class RandomStoriesTest {
 
     @Test
     void stories_withCrashesAndOldViews_endAsTheModel() {
-        int unused = Story.tellWithCrashes(seed, 40);
+        var _ = Story.tellWithCrashes(seed, 40);
     }
 
     @Test

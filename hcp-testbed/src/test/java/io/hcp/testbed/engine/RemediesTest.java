@@ -52,7 +52,7 @@ class RemediesTest {
 
     @Test
     void recordGone_sameSpecWithTheTenantIdThatIsNamed_keepsDataAndCas() {
-        SnapshotFile unused = createWithSnapshot();
+        var _ = createWithSnapshot();
         TenantState before = world.state(NAME);
         String id = before.record().orElseThrow().record().spec().tenantId().orElseThrow();
         world.outside().editRecord(NAME, record -> Optional.empty());
@@ -233,7 +233,7 @@ class RemediesTest {
 
     @Test
     void rulesOfALaterVersion_snapshotTaken_hasTheData() {
-        SnapshotFile unused = createWithSnapshot();
+        var _ = createWithSnapshot();
         setRenderRevision(Blueprint.RENDER_REVISION + 1);
 
         assertThat(refusal(ACME).remedy())

@@ -77,7 +77,7 @@ class RestoreRemediesTest {
 
     private static void snapshot(HostedControlPlanes hcp) {
         try {
-            var unused = hcp.get(NAME).orElseThrow().snapshot(new ByteArrayOutputStream(), Snapshots.KEY.recipient());
+            var _ = hcp.get(NAME).orElseThrow().snapshot(new ByteArrayOutputStream(), Snapshots.KEY.recipient());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -58,7 +58,7 @@ class RestoreTest {
     }
 
     private static void put(FakeWorld world, String name, String value) {
-        long unused = in(
+        var _ = in(
                 world, NAME, keys -> keys.put(List.of(new KeyValue(Octets.utf8(PODS + name), Octets.utf8(value), 0))));
     }
 
@@ -75,7 +75,7 @@ class RestoreTest {
     private static FakeWorld filled() {
         FakeWorld world = new FakeWorld();
         Samples.create(world, ACME);
-        long unused = in(
+        var _ = in(
                 world,
                 NAME,
                 keys -> keys.put(IntStream.range(0, OBJECTS)
@@ -92,7 +92,7 @@ class RestoreTest {
     private static void damage(FakeWorld world) {
         put(world, "0007", "overwritten");
         put(world, "later", "made after the snapshot");
-        long unused = in(world, NAME, keys -> keys.delete(KeyRange.only(Octets.utf8(PODS + "0100"))));
+        var _ = in(world, NAME, keys -> keys.delete(KeyRange.only(Octets.utf8(PODS + "0100"))));
     }
 
     private static TenantRecord record(FakeWorld world, String tenant) {
@@ -183,7 +183,7 @@ class RestoreTest {
         Samples.create(world, sharing.withName("globe").withTenantId("t345cdfghjkmnpqr"));
         SnapshotFile snapshot = snapshot(world);
         List<String> before = objects(world.etcd());
-        long unused = in(
+        var _ = in(
                 world.etcd(),
                 keys -> keys.put(
                         List.of(new KeyValue(Octets.utf8("/t234bcdfghjkmnpq/pods/late"), Octets.utf8("late"), 0))));
@@ -220,7 +220,7 @@ class RestoreTest {
         long latest = in(
                 world.etcd(),
                 keys -> keys.read(KeyRange.all(), EtcdKeys.LATEST, 1).revision());
-        boolean unused = in(world.etcd(), keys -> {
+        var _ = in(world.etcd(), keys -> {
             keys.compact(latest);
             return true;
         });
@@ -267,7 +267,7 @@ class RestoreTest {
         Samples.create(world, ACME.withTenantId("t234bcdfghjkmnpq").withDataStore(store -> store.name(Scenario.STORE)));
         SnapshotFile snapshot = snapshot(world);
         elsewhere(world, hcp -> hcp.delete(NAME).await(SOON));
-        long unused = in(
+        var _ = in(
                 world.etcd(),
                 keys -> keys.put(List.of(new KeyValue(Octets.utf8("/t234bcdfghjkmnpq/x"), Octets.utf8("x"), 0))));
         elsewhere(
@@ -340,7 +340,7 @@ class RestoreTest {
             elsewhere(world, hcp -> hcp.restore(NAME, snapshot).awaitReady(SOON));
             damage(world);
             try (Jvm killed = Jvm.on(world.machine().crashAfterWrites(write))) {
-                Throwable unused = catchThrowable(
+                var _ = catchThrowable(
                         () -> killed.hcp().restore(NAME, snapshot).awaitReady(SOON));
                 assertThat(killed.machine().isCrashed()).isTrue();
             }

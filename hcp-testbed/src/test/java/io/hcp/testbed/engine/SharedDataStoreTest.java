@@ -128,7 +128,7 @@ class SharedDataStoreTest {
                                 .asServed()
                                 .withEncryption(made.encryption())));
         asRoot(etcd -> {
-            long unused = etcd.keys().delete(KeyRange.only(Octets.utf8("hcp.io/owner/" + ACME_ID)));
+            var _ = etcd.keys().delete(KeyRange.only(Octets.utf8("hcp.io/owner/" + ACME_ID)));
         });
 
         hcp.reconcile("acme").await(SOON);
@@ -338,7 +338,7 @@ class SharedDataStoreTest {
         create(ACME);
         SnapshotKey key = SnapshotKey.generate();
         Path file = directory.resolve("shared.age");
-        var unused = hcp.dataStore(Scenario.STORE).orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
+        var _ = hcp.dataStore(Scenario.STORE).orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
         DataStoreFile snapshot = DataStoreFile.of(file, key.identity());
         Map<String, URI> members = Map.of("etcd-0", URI.create("https://etcd-0:2380"));
 

@@ -56,7 +56,7 @@ class SharedStoreRemediesTest {
 
     private void put(KeyValue entry) {
         asRoot(etcd -> {
-            long unused = etcd.keys().put(List.of(entry));
+            var _ = etcd.keys().put(List.of(entry));
         });
     }
 
@@ -118,7 +118,7 @@ class SharedStoreRemediesTest {
     void apply_dataLost_worksOnceTheTenantIsRestored() {
         SnapshotFile snapshot = Snapshots.take(world, directory);
         asRoot(etcd -> {
-            long unused = etcd.keys().delete(KeyRange.below("/" + ID + "/"));
+            var _ = etcd.keys().delete(KeyRange.below("/" + ID + "/"));
         });
 
         assertThat(blocked(hcp -> hcp.apply(ACME)))

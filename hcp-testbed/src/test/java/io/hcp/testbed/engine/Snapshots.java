@@ -55,7 +55,7 @@ final class Snapshots {
                         world.etcdOf(Samples.NAME).endpoints(),
                         AUTHORITY)
                 .as("root")) {
-            long unused = client.keys().put(List.of(new KeyValue(POD, Octets.utf8("running"), 0)));
+            var _ = client.keys().put(List.of(new KeyValue(POD, Octets.utf8("running"), 0)));
         }
     }
 

@@ -259,7 +259,7 @@ class StalePlanTest {
     }
 
     /** A plan, and the change that happens before it is applied. */
-    private record Case(
+    record Case(
             String kind,
             String moved,
             Consumer<FakeWorld> setUp,

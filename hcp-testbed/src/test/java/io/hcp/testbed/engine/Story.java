@@ -77,7 +77,7 @@ public final class Story {
     /** Runs stories in which 5 % to 20 % of gateway calls fail. */
     public static void tellWithFaults(long seed, int stories) {
         for (int number = 0; number < stories; number++) {
-            int unused = tell(seed, number, new Trouble(false, 0.05 + 0.15 * number / stories));
+            var _ = tell(seed, number, new Trouble(false, 0.05 + 0.15 * number / stories));
         }
     }
 

@@ -156,7 +156,7 @@ record TenantModel(Optional<Known> known, Map<String, Known> aside) {
                 .tenantId()
                 .filter(id -> known.isEmpty() && aside.containsKey(id))
                 .ifPresent(id -> stages.add(bringBack(id)));
-        return stages;
+        return List.copyOf(stages);
     }
 
     /** Records the observed random values; fails if the state belongs to another tenant. */

@@ -41,7 +41,7 @@ class WorkPerTenantTest {
     @Test
     void status_runningTenant_asksItsComponentsOnce() {
         try (HostedControlPlanes hcp = Samples.open(machine)) {
-            Map<String, Long> unused = made(hcp, "first");
+            var _ = made(hcp, "first");
             Map<String, Long> before = machine.calls();
             assertThat(hcp.get("first").orElseThrow().status().components()).hasSize(Release.COMPONENTS.size());
             Map<String, Long> after = machine.calls();

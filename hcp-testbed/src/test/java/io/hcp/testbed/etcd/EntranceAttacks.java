@@ -65,7 +65,7 @@ final class EntranceAttacks {
     }
 
     private static EtcdAttack foreign(String name, URI endpoint, CertificateAuthority authority, String user) {
-        return new EtcdAttack(name, unused -> {
+        return new EtcdAttack(name, _ -> {
             try (EtcdVisitor stranger = EtcdVisitor.of(endpoint, authority, ContractEtcd.newAuthority(), user)) {
                 return stranger.call(KVGrpc.getRangeMethod(), READ);
             } catch (StatusRuntimeException e) {

@@ -93,7 +93,7 @@ class EtcdCareIT {
                 EtcdClient etcd = connect(process.endpoint())) {
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 20; i++) {
-                            long unused = etcd.keys().put(List.of(entry("/a/" + i, 1_000_000)));
+                            var _ = etcd.keys().put(List.of(entry("/a/" + i, 1_000_000)));
                         }
                     })
                     .isInstanceOf(HcpException.class)
@@ -103,7 +103,7 @@ class EtcdCareIT {
             long id = cluster.members().get(0).id();
             await(() -> cluster.alarms().equals(Set.of(new Alarm(id, Alarm.Kind.NO_SPACE))));
 
-            long unused = etcd.keys().delete(KeyRange.below("/a/"));
+            var _ = etcd.keys().delete(KeyRange.below("/a/"));
             etcd.keys().compact(cluster.status(process.endpoint()).revision());
             cluster.defragment(process.endpoint());
             cluster.disarm(new Alarm(id, Alarm.Kind.CORRUPT));
@@ -124,12 +124,12 @@ class EtcdCareIT {
             join(etcd, three, one.asMember() + "," + two.asMember());
             assertThatThrownBy(() -> {
                         for (int i = 0; i < 20; i++) {
-                            long unused = etcd.keys().put(List.of(entry("/a/" + i, 1_000_000)));
+                            var _ = etcd.keys().put(List.of(entry("/a/" + i, 1_000_000)));
                         }
                     })
                     .satisfies(
                             thrown -> assertThat(((HcpException) thrown).kind()).isEqualTo(ErrorKind.DISK_FULL));
-            long unused = etcd.keys().delete(KeyRange.below("/a/"));
+            var _ = etcd.keys().delete(KeyRange.below("/a/"));
             long freed = EtcdSpace.reclaim(etcd, List.of(one.endpoint(), two.endpoint(), three.endpoint()));
             assertThat(freed).isGreaterThan(10_000_000);
             assertThat(etcd.keys().put(List.of(entry("/a/x", 1)))).isPositive();
@@ -142,7 +142,7 @@ class EtcdCareIT {
                 EtcdProcess next = new EtcdProcess(authority, "etcd-1");
                 EtcdProcess third = new EtcdProcess(authority, "etcd-2");
                 EtcdClient etcd = connect(old.endpoint(), next.endpoint(), third.endpoint())) {
-            long unused = etcd.keys().put(List.of(entry("/a/x", 1_000)));
+            var _ = etcd.keys().put(List.of(entry("/a/x", 1_000)));
             Member first = etcd.cluster().members().get(0);
             Member second = join(etcd, next, old.asMember());
             join(etcd, third, old.asMember() + "," + next.asMember());
@@ -172,7 +172,7 @@ class EtcdCareIT {
                 EtcdClient etcd = connect(one.endpoint(), two.endpoint(), three.endpoint(), next.endpoint())) {
             join(etcd, two, one.asMember());
             Member damaged = join(etcd, three, one.asMember() + "," + two.asMember());
-            long unused = etcd.keys().put(List.of(entry("/a/x", 1)));
+            var _ = etcd.keys().put(List.of(entry("/a/x", 1)));
             raise(one, damaged);
             List<URI> endpoints = List.of(one.endpoint(), two.endpoint(), next.endpoint());
 
@@ -191,7 +191,7 @@ class EtcdCareIT {
             assertThat(etcd.cluster().alarms()).as("outlives the member").hasSize(1);
             etcd.cluster().alarms().forEach(etcd.cluster()::disarm);
 
-            unused = EtcdSpace.reclaim(etcd, endpoints);
+            var _ = EtcdSpace.reclaim(etcd, endpoints);
             assertThat(etcd.keys().put(List.of(entry("/a/y", 1)))).isPositive();
             assertThat(etcd.keys().count(KeyRange.below("/a/"))).isEqualTo(2);
         }
@@ -200,7 +200,7 @@ class EtcdCareIT {
     /** Raises a CORRUPT alarm, as the leader does when a member's data differs. */
     private void raise(EtcdProcess leader, Member damaged) {
         try (EtcdVisitor visitor = EtcdVisitor.of(leader.endpoint(), authority, authority, "root")) {
-            var unused = visitor.call(
+            var _ = visitor.call(
                     MaintenanceGrpc.getAlarmMethod(),
                     AlarmRequest.newBuilder()
                             .setAction(AlarmRequest.AlarmAction.ACTIVATE)

@@ -237,7 +237,7 @@ public final class EtcdProcess implements AutoCloseable {
     void kill() {
         try {
             if (process != null) {
-                int unused = process.destroyForcibly().waitFor();
+                var _ = process.destroyForcibly().waitFor();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

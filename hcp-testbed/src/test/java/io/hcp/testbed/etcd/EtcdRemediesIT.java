@@ -96,7 +96,7 @@ class EtcdRemediesIT {
         try (EtcdProcess etcd = EtcdProcess.single(authority);
                 HostedControlPlanes hcp = open(data)) {
             etcd.subject().enableAuth();
-            var unused = hcp.apply(describe(etcd)).snapshot(Files.newOutputStream(file), key.recipient());
+            var _ = hcp.apply(describe(etcd)).snapshot(Files.newOutputStream(file), key.recipient());
         }
         DataStoreFile snapshot = DataStoreFile.of(file, key.identity());
         Map<String, URI> members = Map.of("etcd-0", URI.create("https://etcd-0:2380"));

@@ -49,7 +49,7 @@ class EtcdSpaceTest {
         etcd.quota(QUOTA);
         assertThatThrownBy(() -> {
                     for (int i = 0; i < 100; i++) {
-                        long unused = put(QUOTA / 10);
+                        var _ = put(QUOTA / 10);
                     }
                 })
                 .isInstanceOf(HcpException.class)
@@ -65,7 +65,7 @@ class EtcdSpaceTest {
                     assertThat(obstacle.problem()).isEqualTo("etcd has exceeded its quota and rejects writes");
                     assertThat(obstacle.remedy()).contains("defragment()");
                 });
-        long unused = root.keys().delete(KeyRange.all());
+        var _ = root.keys().delete(KeyRange.all());
         assertThat(EtcdSpace.reclaim(root, etcd.endpoints())).isPositive();
         assertThat(EtcdIsolationCheck.blockers(root, etcd.endpoints())).isEmpty();
         assertThat(put(1)).isPositive();
@@ -109,8 +109,8 @@ class EtcdSpaceTest {
     @Test
     void relieve_largeFileThatIsNotFull_isLeftAlone() {
         etcd.quota(QUOTA);
-        long unused = put(QUOTA * 9 / 10);
-        unused = root.keys().delete(KeyRange.all());
+        var _ = put(QUOTA * 9 / 10);
+        var _ = root.keys().delete(KeyRange.all());
         assertThat(relieve(QUOTA).full()).isFalse();
         assertThat(connector.calls()).doesNotContainKey("etcd.cluster.defragment");
     }
@@ -124,8 +124,7 @@ class EtcdSpaceTest {
             FakeEtcdConnector victim = etcd.connector().crashAt(call, call % 2 == 0);
             ContractEtcd same = new ContractEtcd(victim, etcd.endpoints(), ContractEtcd.newAuthority());
             try (EtcdClient client = same.as("root")) {
-                EtcdSpace unused =
-                        EtcdSpace.relieve(client, etcd.endpoints(), Quantity.parse(String.valueOf(QUOTA)), time);
+                var _ = EtcdSpace.relieve(client, etcd.endpoints(), Quantity.parse(String.valueOf(QUOTA)), time);
             } catch (Crashed e) {
                 assertThat(victim.isCrashed()).isTrue();
             }
@@ -156,11 +155,11 @@ class EtcdSpaceTest {
         List<KeyValue> entries = IntStream.range(0, 11)
                 .mapToObj(i -> new KeyValue(Octets.utf8("/" + i), Octets.of(new byte[QUOTA * 107 / 1000]), 0))
                 .toList();
-        long unusedRevision = root.keys().put(entries.subList(0, 9));
+        var _ = root.keys().put(entries.subList(0, 9));
         assertThatThrownBy(() -> root.keys().put(entries)).isInstanceOf(HcpException.class);
         assertThat(relieve(QUOTA).full()).isTrue();
         assertThat(connector.calls()).doesNotContainKey("etcd.cluster.defragment");
-        long unused = root.keys().delete(KeyRange.all());
+        var _ = root.keys().delete(KeyRange.all());
         assertThat(relieve(QUOTA).full()).isFalse();
         assertThat(put(1)).isPositive();
     }

@@ -59,7 +59,7 @@ class EtcdTenancyTest {
     /** Writes keys as the tenant's API server would. */
     private static void fill(FakeEtcd etcd, String tenant, int keys) {
         try (EtcdClient client = subject(etcd, etcd.connector()).as(tenant)) {
-            long unused = client.keys()
+            var _ = client.keys()
                     .put(IntStream.range(0, keys)
                             .mapToObj(i -> new KeyValue(
                                     Octets.utf8("/%s/pods/%04d".formatted(tenant, i)), Octets.utf8("pod " + i), 0))

@@ -34,7 +34,7 @@ record EtcdVictim(long earlier, long lease, long emptyLease, long member) {
         EtcdKeys keys = tenant.keys();
         long lease = keys.grantLease(LONG);
         long earlier = keys.put(List.of(entry(KEY, "old " + SECRET, 0), entry("/acme2345b/events/1", SECRET, lease)));
-        long unused = keys.put(List.of(entry(KEY, "new " + SECRET, 0)));
+        var _ = keys.put(List.of(entry(KEY, "new " + SECRET, 0)));
         long member = tenant.cluster().members().get(0).id();
         return new EtcdVictim(earlier, lease, keys.grantLease(LONG), member);
     }

@@ -3,7 +3,6 @@ package io.hcp.testbed.etcd;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.hcp.api.etcd.EtcdClient;
-import io.hcp.api.etcd.Member;
 import io.hcp.pki.CertificateAuthority;
 import io.hcp.testbed.contract.ContractEtcd;
 import io.hcp.testbed.contract.EtcdAuthContract;
@@ -33,7 +32,7 @@ class FakeEtcdContractsTest {
         FakeEtcdHosts hosts = new FakeEtcdHosts();
         hosts.start(0, StartFlags.founding(0));
         try (EtcdClient voter = hosts.connect(0)) {
-            Member unused = voter.cluster().addLearner(Set.of(hosts.peerUrl(1)));
+            var _ = voter.cluster().addLearner(Set.of(hosts.peerUrl(1)));
         }
         hosts.start(1, StartFlags.joining(0, 1));
 

@@ -68,7 +68,7 @@ class LocalManagedEtcdIT {
 
             try (Kubectl kubectl = new Kubectl(acme.kubeconfig(k -> k.user("tester")))) {
                 kubectl.run("create", "configmap", "before").orThrow();
-                var unused = store.snapshot(Files.newOutputStream(file), key.recipient());
+                var _ = store.snapshot(Files.newOutputStream(file), key.recipient());
                 LocalTestbed.kill(LocalTestbed.pid(home, "etcd"));
                 kubectl.run("create", "configmap", "after").orThrow();
                 long seen = KubernetesWatch.revision(kubectl);

@@ -3,7 +3,6 @@ package io.hcp.testbed.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.hcp.api.TenantSnapshot;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdClient;
@@ -70,9 +69,9 @@ class SnapshotCopyTest {
         FakeEtcd etcd = new FakeEtcd();
         try (EtcdClient client = connect(etcd, etcd.connector())) {
             for (int i = 0; i < objects; i++) {
-                long unused = client.keys().put(List.of(entry(PREFIX + "pods/%05d".formatted(i), "pod " + i)));
+                var _ = client.keys().put(List.of(entry(PREFIX + "pods/%05d".formatted(i), "pod " + i)));
             }
-            long unused = client.keys().put(List.of(entry("/registry0", "not below"), entry("compact_rev_key", "1")));
+            var _ = client.keys().put(List.of(entry("/registry0", "not below"), entry("compact_rev_key", "1")));
         }
         return etcd;
     }
@@ -89,7 +88,7 @@ class SnapshotCopyTest {
     private static byte[] export(FakeEtcd etcd, FakeEtcdConnector connector) {
         ByteArrayOutputStream target = new ByteArrayOutputStream();
         try (EtcdClient client = connect(etcd, connector)) {
-            TenantSnapshot unused = new KeyExport(client.keys(), PREFIX)
+            var _ = new KeyExport(client.keys(), PREFIX)
                     .write(SnapshotCopyTest::head, () -> {}, KEY.recipient(), target);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -131,9 +130,9 @@ class SnapshotCopyTest {
         FakeEtcdConnector disturbed = etcd.connector().faults(call -> {
             if (call.name().equals("etcd.keys.read") && reads.incrementAndGet() > 1) {
                 try (EtcdClient other = connect(etcd, etcd.connector())) {
-                    long unused = other.keys()
+                    var _ = other.keys()
                             .put(List.of(entry(PREFIX + "pods/00699", "late"), entry(PREFIX + "pods/1", "new")));
-                    unused = other.keys().delete(KeyRange.only(Octets.utf8(PREFIX + "pods/00698")));
+                    var _ = other.keys().delete(KeyRange.only(Octets.utf8(PREFIX + "pods/00698")));
                 }
             }
             return Fault.none();
@@ -174,7 +173,7 @@ class SnapshotCopyTest {
                         if (method.getName().equals("read")) {
                             ranges.add((KeyRange) arguments[0]);
                         } else if (ranges.size() == 1) {
-                            long unused = client.keys()
+                            var _ = client.keys()
                                     .delete(new KeyRange(
                                             Octets.utf8(PREFIX + "pods/00200"), Octets.utf8(PREFIX + "pods/00500")));
                         }
@@ -205,7 +204,7 @@ class SnapshotCopyTest {
                     * 3
                     / 2);
 
-            String unused = new TenantKeys(client.keys(), KeySpace.DEDICATED).replace(open(snapshot), Instant.EPOCH);
+            var _ = new TenantKeys(client.keys(), KeySpace.DEDICATED).replace(open(snapshot), Instant.EPOCH);
         }
         assertThat(portrait(etcd, PREFIX)).isEqualTo(before);
     }
@@ -215,7 +214,7 @@ class SnapshotCopyTest {
         FakeEtcd etcd = filled(2);
         try (EtcdClient client = connect(etcd, etcd.connector())) {
             long lease = client.keys().grantLease(Duration.ofHours(1));
-            long unused = client.keys()
+            var _ = client.keys()
                     .put(List.of(new KeyValue(Octets.utf8(PREFIX + "events/a"), Octets.utf8("event"), lease)));
         }
         assertThat(open(export(etcd, etcd.connector())).verify().keys()).isEqualTo(2);
@@ -249,9 +248,9 @@ class SnapshotCopyTest {
         FakeEtcd etcd = new FakeEtcd();
         try (EtcdClient client = connect(etcd, etcd.connector())) {
             for (int i = 0; i < 600; i++) {
-                long unused = client.keys().put(List.of(entry(OTHER_PREFIX + "pods/%05d".formatted(2 * i), "old")));
+                var _ = client.keys().put(List.of(entry(OTHER_PREFIX + "pods/%05d".formatted(2 * i), "old")));
             }
-            long unused = client.keys().put(List.of(entry(PREFIX + "pods/a", "another tenant's")));
+            var _ = client.keys().put(List.of(entry(PREFIX + "pods/a", "another tenant's")));
         }
         return etcd;
     }
@@ -279,13 +278,13 @@ class SnapshotCopyTest {
                 byte[] value = new byte[random.nextInt(10) == 0 ? random.nextInt(1_500_000) : random.nextInt(2_000)];
                 random.nextBytes(key);
                 random.nextBytes(value);
-                long unused = client.keys().put(List.of(new KeyValue(under(key), Octets.of(value), 0)));
+                var _ = client.keys().put(List.of(new KeyValue(under(key), Octets.of(value), 0)));
             }
         }
         byte[] snapshot = export(etcd, etcd.connector());
         FakeEtcd target = new FakeEtcd();
         try (EtcdClient client = connect(target, target.connector())) {
-            long unused = replace(limited(client.keys()), PREFIX, snapshot);
+            var _ = replace(limited(client.keys()), PREFIX, snapshot);
         }
         KeyRange all = KeyRange.below(PREFIX);
         assertThat(target.entries(all).equals(etcd.entries(all)))

@@ -25,7 +25,7 @@ public final class FakeEtcdHosts implements EtcdHosts {
                 flags.members().stream().map(this::peerUrl).collect(Collectors.toSet()),
                 flags.existing(),
                 flags.alone());
-        boolean unused = volumes.start(host(host), start);
+        var _ = volumes.start(host(host), start);
     }
 
     @Override

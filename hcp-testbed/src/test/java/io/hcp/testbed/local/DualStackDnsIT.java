@@ -35,7 +35,7 @@ class DualStackDnsIT {
                 ControlPlane tenant = hcp.apply(spec).awaitReady(LIMIT);
                 try (Kubectl kubectl = new Kubectl(tenant.kubeconfig(request -> {}))) {
                     // First as the revision before did, because existing tenants have to get the second address too.
-                    String unused = kubectl.apply(service(tenant, Blueprint.SERVICE_ADDRESSES - 1))
+                    var _ = kubectl.apply(service(tenant, Blueprint.SERVICE_ADDRESSES - 1))
                                     .orThrow()
                             + kubectl.apply(service(tenant, Blueprint.RENDER_REVISION))
                                     .orThrow();

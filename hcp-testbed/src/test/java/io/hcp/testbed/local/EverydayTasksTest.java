@@ -23,34 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class EverydayTasksTest {
     private static final Path GUIDE = Path.of("../docs/java/everyday-tasks.md");
 
-    /** The objects that the guide takes for granted. A local variable of an example may hide them. */
-    private static final String PROGRAM = """
-            import io.hcp.api.*;
-            import io.hcp.api.client.*;
-            import io.hcp.api.model.*;
-            import io.hcp.api.plan.*;
-            import io.hcp.core.*;
-            import io.hcp.testbed.fake.*;
-            import java.nio.file.Path;
-            import java.time.Duration;
-            import java.util.*;
-
-            public class Tasks {
-                static HostedControlPlanes hcp;
-                static OperatorClient operator;
-                static SnapshotKey key = SnapshotKey.generate();
-                static TenantControlPlane acme = TenantControlPlane.builder().name("acme").kubernetesVersion("1.36.3").build();
-
-                public static void run(FakeCluster cluster, Path path, String yaml, DataStore dataStore) throws Exception {
-                    try (var library = HostedControlPlanes.on(cluster.backend()); var client = OperatorClient.on(cluster.backends())) {
-                        hcp = library;
-                        operator = client;
-                        %s
-                    }
-                }
-            }
-            """;
-
     private static List<String> blocks(String language) throws IOException {
         return Pattern.compile("(?s)```" + language + "\n(.*?)```")
                 .matcher(Files.readString(GUIDE))
@@ -75,8 +47,7 @@ class EverydayTasksTest {
                                 "OperatorClient.using(client, \"tenants\", \"more-tenants\")",
                                 "OperatorClient.on(cluster.backends())"))
                 .collect(Collectors.joining("}\n{\n", "{\n", "}\n"));
-        assertThat(Compilation.messages("Tasks", PROGRAM.formatted(examples), classes))
-                .isEmpty();
+        assertThat(Compilation.messages("Tasks", program(examples), classes)).isEmpty();
 
         try (FakeCluster cluster = FakeCluster.start("tenants", "more-tenants");
                 URLClassLoader loader = new URLClassLoader(
@@ -96,5 +67,35 @@ class EverydayTasksTest {
                     .containsExactly(tuple("globex", "1.36.3", 2), tuple("acme", "1.37.2", 3));
             assertThat(SnapshotDirectory.at(snapshots).list("acme")).hasSize(1);
         }
+    }
+
+    /** The objects that the guide takes for granted. A local variable of an example may hide them. */
+    private static String program(String examples) {
+        return """
+            import io.hcp.api.*;
+            import io.hcp.api.client.*;
+            import io.hcp.api.model.*;
+            import io.hcp.api.plan.*;
+            import io.hcp.core.*;
+            import io.hcp.testbed.fake.*;
+            import java.nio.file.Path;
+            import java.time.Duration;
+            import java.util.*;
+
+            public class Tasks {
+                static HostedControlPlanes hcp;
+                static OperatorClient operator;
+                static SnapshotKey key = SnapshotKey.generate();
+                static TenantControlPlane acme = TenantControlPlane.builder().name("acme").kubernetesVersion("1.36.3").build();
+
+                public static void run(FakeCluster cluster, Path path, String yaml, DataStore dataStore) throws Exception {
+                    try (var library = HostedControlPlanes.on(cluster.backend()); var client = OperatorClient.on(cluster.backends())) {
+                        hcp = library;
+                        operator = client;
+                        %s
+                    }
+                }
+            }
+            """.formatted(examples);
     }
 }

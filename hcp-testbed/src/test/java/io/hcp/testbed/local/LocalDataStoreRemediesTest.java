@@ -82,7 +82,7 @@ class LocalDataStoreRemediesTest {
 
     private void put(String key, String value) {
         try (EtcdClient root = subject().as("root")) {
-            long unused = root.keys().put(List.of(new KeyValue(Octets.utf8(key), Octets.utf8(value), 0)));
+            var _ = root.keys().put(List.of(new KeyValue(Octets.utf8(key), Octets.utf8(value), 0)));
         }
     }
 
@@ -102,7 +102,7 @@ class LocalDataStoreRemediesTest {
         Files.writeString(file, "kind: Other");
         try (HostedControlPlanes hcp = open()) {
             assertRefused(ErrorKind.RECORD_DAMAGED, "apply the DataStore again", () -> hcp.plan("shares"));
-            var unused = hcp.apply(SHARED);
+            var _ = hcp.apply(SHARED);
 
             assertThat(hcp.plan("shares").obstacles()).isEmpty();
         }
@@ -116,7 +116,7 @@ class LocalDataStoreRemediesTest {
                     ErrorKind.BLOCKED,
                     "apply the DataStore again",
                     () -> hcp.get("shares").orElseThrow().certificates());
-            var unused = hcp.apply(SHARED);
+            var _ = hcp.apply(SHARED);
 
             assertThat(hcp.get("shares").orElseThrow().certificates()).isNotEmpty();
         }

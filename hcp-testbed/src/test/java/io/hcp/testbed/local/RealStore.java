@@ -107,7 +107,7 @@ public final class RealStore implements AutoCloseable {
     public void store(String tenantId) {
         Octets key = Octets.utf8(EtcdTenancy.prefix(tenantId) + "/namespaces/default");
         try (EtcdClient root = asRoot()) {
-            long unused = root.keys().put(List.of(new KeyValue(key, Octets.utf8("{}"), 0)));
+            var _ = root.keys().put(List.of(new KeyValue(key, Octets.utf8("{}"), 0)));
         }
     }
 

@@ -53,7 +53,7 @@ public final class TenantProcess {
         }
         System.out.println("done");
         if (!arguments[0].equals("delete")) {
-            int unused = System.in.read(); // blocks until the parent closes stdin
+            var _ = System.in.read(); // blocks until the parent closes stdin
         }
         if (arguments[0].equals("hold")) {
             hcp.close();

@@ -17,7 +17,6 @@ import io.hcp.core.Reports;
 import io.hcp.core.internal.catalog.Release;
 import io.hcp.testbed.postgresql.TenantConfigMaps;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,10 +64,10 @@ class UsageIT {
     /** Lists over one connection, because starting kubectl for each request can take a second on a busy machine. */
     private TenantUsage usageUnderLoad() {
         try (TenantConfigMaps maps = TenantConfigMaps.of(acme())) {
-            Set<String> unusedFirst = maps.names(); // connects before the window begins
+            var _ = maps.names(); // connects before the window begins
             CompletableFuture<TenantUsage> measured = CompletableFuture.supplyAsync(() -> acme().usage(WINDOW));
             while (!measured.isDone()) {
-                Set<String> unused = maps.names();
+                var _ = maps.names();
             }
             return measured.join();
         }

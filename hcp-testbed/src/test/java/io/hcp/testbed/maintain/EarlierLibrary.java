@@ -91,7 +91,7 @@ public final class EarlierLibrary {
         }
         Files.createDirectories(directory);
         Path archive = directory.resolve("source.tar");
-        String unused = run(TOP, "git", "archive", "--output=" + archive, commit)
+        var _ = run(TOP, "git", "archive", "--output=" + archive, commit)
                 + run(directory, "tar", "--extract", "--file=" + archive)
                 // Error Prone takes most of the time, and that commit has passed it.
                 + run(directory, "sed", "-i", "/-Werror/d; /-Xplugin:ErrorProne/d", "pom.xml")

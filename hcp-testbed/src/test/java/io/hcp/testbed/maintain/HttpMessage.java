@@ -57,7 +57,7 @@ record HttpMessage(String start, List<String> headers, String body) {
         while (true) {
             int size = Integer.parseInt(line(in).strip(), 16);
             whole.write(exactly(in, size));
-            String unused = line(in);
+            var _ = line(in);
             if (size == 0) {
                 return text(whole.toByteArray());
             }

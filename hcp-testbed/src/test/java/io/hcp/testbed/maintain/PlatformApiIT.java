@@ -15,7 +15,6 @@ import io.fabric8.kubernetes.client.http.Interceptor;
 import io.hcp.api.Condition;
 import io.hcp.api.TenantEvent;
 import io.hcp.api.TenantSummary;
-import io.hcp.api.TenantWatch;
 import io.hcp.api.model.ExposureType;
 import io.hcp.api.model.KubernetesVersion;
 import io.hcp.api.model.TenantControlPlane;
@@ -174,7 +173,7 @@ class PlatformApiIT {
         BlockingQueue<TenantEvent> events = new LinkedBlockingQueue<>();
         try (KubernetesClient restricted = withRole("hcp-client");
                 OperatorClient client = OperatorClient.using(restricted, NAMESPACE)) {
-            TenantWatch unused = client.watch("watched", events::add);
+            var _ = client.watch("watched", events::add);
             assertThatThrownBy(() -> restricted.secrets().inNamespace(NAMESPACE).list())
                     .hasMessageContaining("forbidden");
 

@@ -51,7 +51,7 @@ public final class StandInNode implements AutoCloseable {
         this.client = client;
         this.namespace = namespace;
         NAMES.forEach(this::register);
-        var unused = thread.scheduleWithFixedDelay(
+        var _ = thread.scheduleWithFixedDelay(
                 () -> NAMES.forEach(name -> attempt(() -> renew(name))), 0, RENEW_SECONDS, TimeUnit.SECONDS);
         informers = List.of(
                 client.pods().inNamespace(namespace).inform(each(this::pod)),
@@ -139,9 +139,9 @@ public final class StandInNode implements AutoCloseable {
             return;
         }
         if (pod.getMetadata().getDeletionTimestamp() != null) {
-            var unused = client.resource(pod).withGracePeriod(0).delete();
+            var _ = client.resource(pod).withGracePeriod(0).delete();
         } else if (!"Running".equals(pod.getStatus().getPhase())) {
-            var unused = client.pods()
+            var _ = client.pods()
                     .inNamespace(namespace)
                     .withName(pod.getMetadata().getName())
                     .editStatus(found -> isPulled(found) ? running(found) : withoutImage(found));

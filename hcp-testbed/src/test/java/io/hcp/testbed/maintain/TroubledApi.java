@@ -147,14 +147,14 @@ public final class TroubledApi implements AutoCloseable {
             case TIMEOUTS -> {
                 note(request, met, 0);
                 if (random.nextBoolean()) {
-                    var unused = answer(request);
+                    var _ = answer(request);
                 }
                 client.setSoTimeout(LONGEST_SILENCE);
-                long unused = client.getInputStream().transferTo(OutputStream.nullOutputStream());
+                var _ = client.getInputStream().transferTo(OutputStream.nullOutputStream());
             }
             case LOST_ANSWERS -> {
                 note(request, met, 0);
-                var unused = answer(request);
+                var _ = answer(request);
                 client.setSoLinger(true, 0);
             }
             case SLOW_ANSWERS -> relay(client, request, met, false, random.nextInt(MOST_DELAY));

@@ -32,18 +32,6 @@ final class ProviderCluster implements AutoCloseable {
             - {name: %4$s, served: true, storage: true, subresources: {status: {}}, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
         """;
 
-    private static final String CLUSTER = """
-        apiVersion: cluster.x-k8s.io/v1beta2
-        kind: Cluster
-        metadata: {name: %1$s, finalizers: [cluster.cluster.x-k8s.io]}
-        spec: {controlPlaneRef: {kind: HcpControlPlane, name: %1$s}, %2$s}
-        ---
-        apiVersion: controlplane.cluster.x-k8s.io/v1alpha1
-        kind: HcpControlPlane
-        metadata: {name: %1$s, labels: {cluster.x-k8s.io/cluster-name: %1$s}}
-        spec: {version: v1.36.3, replicas: 2}
-        """;
-
     private final UnderApi under = new UnderApi();
     private final Terminal terminal;
     private final KubernetesClient client;
@@ -76,7 +64,17 @@ final class ProviderCluster implements AutoCloseable {
     }
 
     static String manifest(String name, String clusterSpec) {
-        return CLUSTER.formatted(name, clusterSpec);
+        return """
+        apiVersion: cluster.x-k8s.io/v1beta2
+        kind: Cluster
+        metadata: {name: %1$s, finalizers: [cluster.cluster.x-k8s.io]}
+        spec: {controlPlaneRef: {kind: HcpControlPlane, name: %1$s}, %2$s}
+        ---
+        apiVersion: controlplane.cluster.x-k8s.io/v1alpha1
+        kind: HcpControlPlane
+        metadata: {name: %1$s, labels: {cluster.x-k8s.io/cluster-name: %1$s}}
+        spec: {version: v1.36.3, replicas: 2}
+        """.formatted(name, clusterSpec);
     }
 
     /** Creates a Cluster, and lets its tenant serve. Returns the arguments with which kubectl finds that tenant. */

@@ -60,7 +60,7 @@ public final class Terminal {
 
     /** Builds the archive of {@code hcp}, and adds its launcher. */
     public Terminal withCliArchive() {
-        String unused = CommandLine.run(
+        var _ = CommandLine.run(
                         LIMIT, Map.of(), List.of(TOP.resolve("examples/run").toString(), "cli", directory.toString()))
                 .orThrow();
         run("ln -s ../hcp/bin/hcp bin/hcp");

@@ -32,12 +32,12 @@ class WatchTest extends BothBackends {
 
     private TenantSummary latest() {
         cluster.settle();
-        return events.get(events.size() - 1).tenant();
+        return events.getLast().tenant();
     }
 
     @Test
     void watch_tenantOfAnotherProcess_seesItCreatedBrokenAndDeleted() {
-        TenantWatch unused = hcp.watch("", events::add);
+        var _ = hcp.watch("", events::add);
 
         TenantHandle acme = client.create(ACME);
         assertThat(latest())
@@ -94,7 +94,7 @@ class WatchTest extends BothBackends {
     @Test
     void listener_thatThrowsAndCallsTheLibrary_getsLaterEvents() {
         List<String> kubeconfigs = new CopyOnWriteArrayList<>();
-        TenantWatch unused = client.watch("", event -> {
+        var _ = client.watch("", event -> {
             if (event.type() == TenantEvent.Type.ADDED) {
                 throw new IllegalStateException("a bug in the listener");
             }
@@ -124,7 +124,7 @@ class WatchTest extends BothBackends {
         HostedControlPlanes owner = on(On.LOCAL);
         owner.create(ACME).awaitReady(LIMIT);
         try (HostedControlPlanes reader = InMemoryControlPlanes.open(machine)) {
-            TenantWatch unused = reader.watch("", queue::add);
+            var _ = reader.watch("", queue::add);
             assertThat(queue.take().tenant())
                     .returns(true, TenantSummary::ready)
                     .returns(TenantSummary.Phase.READY, TenantSummary::phase)

@@ -179,7 +179,7 @@ class KineTableIT {
                 }));
             }
             for (Future<?> follower : all) {
-                Object unused = follower.get();
+                var _ = follower.get();
             }
         } finally {
             followers.shutdownNow();

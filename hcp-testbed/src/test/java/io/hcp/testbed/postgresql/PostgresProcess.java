@@ -40,7 +40,7 @@ public final class PostgresProcess implements AutoCloseable {
         this.data = data;
         this.addresses = addresses;
         log = data.resolveSibling("postgres.log");
-        String unused = CommandLine.run(
+        var _ = CommandLine.run(
                         LIMIT,
                         Map.of(),
                         asUser(
@@ -75,7 +75,7 @@ public final class PostgresProcess implements AutoCloseable {
     private void run(String program, String... arguments) {
         List<String> command = asUser(programs.resolve(program).toString());
         command.addAll(List.of(arguments));
-        String unused = CommandLine.run(LIMIT, Map.of(), command).orThrow();
+        var _ = CommandLine.run(LIMIT, Map.of(), command).orThrow();
     }
 
     private Path standbyData() {
@@ -149,8 +149,7 @@ public final class PostgresProcess implements AutoCloseable {
     static void signal(String signal, List<String> processes) {
         List<String> command = new ArrayList<>(List.of("kill", "-" + signal));
         command.addAll(processes);
-        String unused =
-                CommandLine.run(Duration.ofSeconds(10), Map.of(), command).orThrow();
+        var _ = CommandLine.run(Duration.ofSeconds(10), Map.of(), command).orThrow();
     }
 
     /** Stops the server with SIGQUIT, which is immediate but still releases its shared memory. */

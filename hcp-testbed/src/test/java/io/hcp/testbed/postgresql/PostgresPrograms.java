@@ -63,7 +63,7 @@ final class PostgresPrograms {
                     System.getProperty("user.name", "").equals("root") && Files.exists(Path.of("/usr/bin/apt-get")),
                     "there is no PostgreSQL. Remedy: install Debian's package postgresql, or micromamba");
             System.out.println("  installing Debian's package postgresql");
-            String unused = bash(LOCKED + INSTALL);
+            var _ = bash(LOCKED + INSTALL);
         }
         return newest().orElseThrow();
     }

@@ -212,7 +212,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Terminates a tenant's idle connections, as a server restart would. */
     public void endIdle(String tenantId) throws SQLException {
-        List<Boolean> unused = ofTenant(
+        var _ = ofTenant(
                 tenantId,
                 "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ? AND state = 'idle' AND state_change < now() - interval '2 seconds'",
                 row -> row.getBoolean(1));

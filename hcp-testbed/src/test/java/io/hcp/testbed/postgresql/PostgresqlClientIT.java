@@ -104,7 +104,7 @@ class PostgresqlClientIT {
             KeyValue a = entry("/registry/pods/a", "1");
             KeyValue b = entry("/registry/pods/b", "2");
             long first = keys.put(List.of(a, b, entry("/registry/podsets/c", "3")));
-            long unused = keys.put(List.of(entry("/registry/pods/a", "changed")));
+            var _ = keys.put(List.of(entry("/registry/pods/a", "changed")));
             assertThat(keys.delete(KeyRange.only(b.key()))).isEqualTo(1);
             assertThat(keys.delete(KeyRange.only(b.key()))).isZero();
 

@@ -108,7 +108,7 @@ final class Backups {
         List<ClusterObject> all = moments.get(moment);
         List<ClusterObject> secrets = all.subList(0, all.size() - 1);
         List<ClusterObject> copies = switch (scope) {
-            case TENANT -> List.of(all.get(all.size() - 1));
+            case TENANT -> List.of(all.getLast());
             case ONE_SECRET ->
                 History.any(
                                 secrets.stream()

@@ -95,7 +95,7 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
         return call(
                 process,
                 hcp -> hcp.get(NAME).ifPresent(tenant -> {
-                    var unused = tenant.status();
+                    var _ = tenant.status();
                     CLIENT.matcher(tenant.kubeconfig(k -> k.user("jane")))
                             .results()
                             .forEach(found -> model.requireValid(ServingCertificate.parse(found.group(1))));
@@ -106,7 +106,7 @@ record Calls(Platform platform, Model model, SnapshotFiles snapshots) {
     String inspect(SimulatedProcess process, Random choice) {
         var query = History.oneOf(List.copyOf(QUERIES.entrySet()), choice);
         return call(process, hcp -> {
-                    Object unused = query.getValue().apply(hcp);
+                    var _ = query.getValue().apply(hcp);
                 })
                 + query.getKey();
     }

@@ -1,6 +1,5 @@
 package io.hcp.testbed.simulation;
 
-import io.hcp.api.ControlPlane;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.core.internal.cluster.form.Kind;
@@ -46,7 +45,7 @@ final class LabelUpdates {
             if (byClient) {
                 process.client().get(Platform.NAME).ifPresent(handle -> handle.update(change));
             } else {
-                ControlPlane unused = hcp.update(Platform.NAME, change);
+                var _ = hcp.update(Platform.NAME, change);
             }
             Objects.requireNonNull(uid.get()).ifPresent(read -> {
                 trace.occurred("update acknowledged");

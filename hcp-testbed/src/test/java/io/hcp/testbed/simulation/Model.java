@@ -233,6 +233,7 @@ final class Model {
         return Optional.ofNullable(world.objects().get(TENANT));
     }
 
+    @SuppressWarnings("ReferenceEquality") // Every change creates a new map.
     void check() {
         Map<String, ClusterObject> now = world.objects();
         boolean write = world.time().nanoTime() >= nextWrite;

@@ -63,13 +63,13 @@ final class NodeFaults {
             return impair(choice, process, node);
         }
         everSilent.add(node);
-        switch (choice.nextInt(5)) {
+        return switch (choice.nextInt(5)) {
             case 0 -> {
                 if (impaired.containsKey(process)) {
-                    return Actions.NOTHING;
+                    yield Actions.NOTHING;
                 }
                 process.cutOffFrom(node);
-                return "a process no longer reaches " + node;
+                yield "a process no longer reaches " + node;
             }
             case 1 -> {
                 List<String> both = pods().filter(pod -> pod.isReplica() && pod.isReady())
@@ -81,44 +81,44 @@ final class NodeFaults {
                     lostTogether.addAll(both);
                 }
                 both.forEach(this::lose);
-                return both + " are lost together";
+                yield both + " are lost together";
             }
             case 2 -> {
                 if (lost.isEmpty() && model.readyMembers() == 3) {
                     model.claimDeleted();
                     retire(node);
-                    return node + " is lost and deleted, and another node is added";
+                    yield node + " is lost and deleted, and another node is added";
                 }
-                return Actions.NOTHING;
+                yield Actions.NOTHING;
             }
             default -> {
                 lose(node);
-                return node + " is lost";
+                yield node + " is lost";
             }
-        }
+        };
     }
 
     private String impair(Random choice, SimulatedProcess process, String node) {
-        switch (choice.nextInt(3)) {
+        return switch (choice.nextInt(3)) {
             case 0 -> {
                 process.isolateOn(node);
                 impaired.put(process, "is cut off");
                 everSilent.addAll(nodes);
-                return occurred("operator cut off") + " on " + node;
+                yield occurred("operator cut off") + " on " + node;
             }
             case 1 -> {
                 process.overload();
                 impaired.put(process, "is overloaded");
                 lose(node);
-                return occurred("operator overloaded") + ", and " + node + " is lost";
+                yield occurred("operator overloaded") + ", and " + node + " is lost";
             }
             default -> {
                 processes.forEach(SimulatedProcess::kill);
                 withoutOperator = true;
                 lose(node);
-                return occurred("operator absent") + ", and " + node + " is lost";
+                yield occurred("operator absent") + ", and " + node + " is lost";
             }
-        }
+        };
     }
 
     private String occurred(String event) {

@@ -73,6 +73,7 @@ final class ObjectBackups {
         this.model = model;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Every change creates a new map.
     void takeIfChanged() {
         Map<String, ClusterObject> objects = world.objects();
         if (objects == lastSeen) {
@@ -87,8 +88,7 @@ final class ObjectBackups {
             List<Backup> earlier = backups.computeIfAbsent(group, any -> new ArrayList<>());
             if (!copies.isEmpty()
                     && (!group.isOwned() || hasTenant())
-                    && (earlier.isEmpty()
-                            || !earlier.get(earlier.size() - 1).objects().equals(copies))) {
+                    && (earlier.isEmpty() || !earlier.getLast().objects().equals(copies))) {
                 earlier.add(new Backup(copies, model.deletions()));
             }
         }

@@ -125,7 +125,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                 && !problem.contains("calling restore again")
                 && model.mayHaveLostData()
                 && latest().isEmpty()) {
-            String unused = actions.calls().snapshot(process);
+            var _ = actions.calls().snapshot(process);
             return Optional.of("take a snapshot");
         }
         if (problem.contains("calling restore again")
@@ -136,7 +136,7 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
                     .findFirst()
                     .or(this::latest)
                     .map(snapshot -> {
-                        String unused = actions.calls().restore(process, snapshot);
+                        var _ = actions.calls().restore(process, snapshot);
                         return "restore a snapshot";
                     });
         }

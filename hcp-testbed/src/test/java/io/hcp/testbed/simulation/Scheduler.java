@@ -125,7 +125,7 @@ final class Scheduler implements AutoCloseable {
             return true;
         }
         if (last.blocksProcess == null) {
-            long[] id = {Objects.requireNonNull(last.thread).getId()};
+            long[] id = {Objects.requireNonNull(last.thread).threadId()};
             last.blocksProcess = ManagementFactory.getThreadMXBean()
                             .getThreadInfo(id, true, false)[0]
                             .getLockedMonitors()

@@ -218,28 +218,25 @@ final class SimulatedProcess {
 
     @SuppressWarnings("unchecked")
     private @Nullable Object call(Class<?> type, Object target, Method method, Object[] arguments) {
-        switch (method.getName()) {
+        return switch (method.getName()) {
             case "later" -> {
                 time.later((Duration) arguments[0], (Runnable) arguments[1]);
-                return null;
+                yield null;
             }
-            case "await" -> {
-                return watch(
-                        arguments[0] + " " + arguments[1], (Duration) arguments[3], (Predicate<Optional<ClusterObject>>)
-                                arguments[4]);
-            }
+            case "await" ->
+                watch(arguments[0] + " " + arguments[1], (Duration) arguments[3], (Predicate<Optional<ClusterObject>>)
+                        arguments[4]);
             case "awaitEnd" -> {
                 ClusterObject object = (ClusterObject) arguments[0];
                 Predicate<Optional<ClusterObject>> ended =
                         seen -> !seen.flatMap(ClusterObject::uid).equals(object.uid());
-                return ended.test(watch(object.id(), (Duration) arguments[1], ended));
+                yield ended.test(watch(object.id(), (Duration) arguments[1], ended));
             }
-            default -> {
-                return REMOTE.contains(type) && !LOCAL.contains(method.getName())
+            default ->
+                REMOTE.contains(type) && !LOCAL.contains(method.getName())
                         ? send(target, method, arguments)
                         : invoke(target, method, arguments);
-            }
-        }
+        };
     }
 
     private Optional<ClusterObject> watch(String id, Duration limit, Predicate<Optional<ClusterObject>> condition) {

@@ -170,7 +170,7 @@ public final class Simulation {
     }
 
     private void adopt(Platform platform, Model model, Actions actions) {
-        KamajiWorld unused = new KamajiWorld(world);
+        var _ = new KamajiWorld(world);
         new Administrator(world).apply(platform.store(Platform.STORE));
         pass(BETWEEN_REMEDIES, model);
         tell("ADOPTION", actions.calls().adopt(processes.get(0)));
@@ -236,7 +236,7 @@ public final class Simulation {
                 actions.commands().sync();
             }
             if (model.hasKamaji()) {
-                String unused = round % 2 == 0
+                var _ = round % 2 == 0
                         ? actions.calls().adopt(processes.get(0))
                         : actions.calls().confirm(processes.get(0));
             }
@@ -258,7 +258,7 @@ public final class Simulation {
                     .filter(tenant -> !(patient && Remedies.problem(tenant).contains("Remedy: wait,")))
                     .flatMap(tenant -> remedies.follow(tenant, processes.get(0)))
                     .ifPresent(remedy -> {
-                        if (story.isEmpty() || !story.get(story.size() - 1).contains(remedy)) {
+                        if (story.isEmpty() || !story.getLast().contains(remedy)) {
                             tell("remedy: " + remedy, "");
                         }
                     });

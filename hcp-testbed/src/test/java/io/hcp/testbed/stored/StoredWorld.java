@@ -57,7 +57,7 @@ final class StoredWorld {
         }
         texts("databases").forEach(databases::admit);
         world.restore(objects("objects"));
-        var unused = world.objects(); // the fake controllers create the pods on the first read
+        var _ = world.objects(); // the fake controllers create the pods on the first read
         world.time().advance(PODS_READY);
     }
 
@@ -143,7 +143,7 @@ final class StoredWorld {
             texts("etcdUsers").stream()
                     .filter(user -> !user.equals("root"))
                     .forEach(user -> new EtcdTenancy(etcd, user).ensure());
-            long unused = etcd.keys()
+            var _ = etcd.keys()
                     .put(texts("etcdKeys").stream()
                             .map(key ->
                                     new KeyValue(Octets.utf8(key), Octets.utf8(values.getOrDefault(key, "stored")), 0))

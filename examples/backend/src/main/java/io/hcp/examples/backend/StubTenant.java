@@ -97,13 +97,13 @@ record StubTenant(StubBackend.Platform platform, String name) implements TenantB
 
     @Override
     public TenantHealth health() {
-        TenantControlPlane unused = requireDescription();
+        var _ = requireDescription();
         return TenantHealth.waitingFor(platform.servers.containsKey(name) ? List.of() : List.of("its stub"));
     }
 
     @Override
     public URI endpoint() {
-        TenantControlPlane unused = requireDescription();
+        var _ = requireDescription();
         HttpServer server = platform.servers.get(name);
         return URI.create(
                 "http://127.0.0.1:" + (server == null ? 0 : server.getAddress().getPort()));

@@ -120,7 +120,7 @@ final class Calls implements AutoCloseable {
         channel.notifyWhenStateChanged(ConnectivityState.TRANSIENT_FAILURE, back::countDown);
         channel.resetConnectBackoff();
         try {
-            boolean unused = back.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = back.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt(); // The gRPC call that follows fails as cancelled.
         }

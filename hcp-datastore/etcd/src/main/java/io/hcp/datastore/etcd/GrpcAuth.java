@@ -91,7 +91,7 @@ record GrpcAuth(Calls calls) implements EtcdAuth {
      */
     private void requireOwnUser(Optional<?> answer) {
         if (answer.isEmpty()) {
-            var unused = users();
+            var _ = users();
         }
     }
 
@@ -101,7 +101,7 @@ record GrpcAuth(Calls calls) implements EtcdAuth {
                 .setName(user)
                 .setUnknownFields(NO_PASSWORD)
                 .build();
-        var unused = calls.anyUnless(AuthGrpc.getUserAddMethod(), request, "user name already exists");
+        var _ = calls.anyUnless(AuthGrpc.getUserAddMethod(), request, "user name already exists");
     }
 
     @Override
@@ -127,7 +127,7 @@ record GrpcAuth(Calls calls) implements EtcdAuth {
                 .setName(user)
                 .setRole(role)
                 .build();
-        var unused = calls.anyUnless(AuthGrpc.getUserRevokeRoleMethod(), request, "role is not granted to the user");
+        var _ = calls.anyUnless(AuthGrpc.getUserRevokeRoleMethod(), request, "role is not granted to the user");
     }
 
     @Override
@@ -149,14 +149,14 @@ record GrpcAuth(Calls calls) implements EtcdAuth {
     public void addRole(String role) {
         AuthRoleAddRequest request =
                 AuthRoleAddRequest.newBuilder().setName(role).build();
-        var unused = calls.anyUnless(AuthGrpc.getRoleAddMethod(), request, "role name already exists");
+        var _ = calls.anyUnless(AuthGrpc.getRoleAddMethod(), request, "role name already exists");
     }
 
     @Override
     public void deleteRole(String role) {
         AuthRoleDeleteRequest request =
                 AuthRoleDeleteRequest.newBuilder().setRole(role).build();
-        var unused = calls.anyUnless(AuthGrpc.getRoleDeleteMethod(), request, NO_ROLE);
+        var _ = calls.anyUnless(AuthGrpc.getRoleDeleteMethod(), request, NO_ROLE);
     }
 
     @Override
@@ -187,7 +187,7 @@ record GrpcAuth(Calls calls) implements EtcdAuth {
     }
 
     private void revoke(AuthRoleRevokePermissionRequest request) {
-        var unused = calls.anyUnless(
+        var _ = calls.anyUnless(
                 AuthGrpc.getRoleRevokePermissionMethod(), request, "permission is not granted to the role");
     }
 }

@@ -134,15 +134,14 @@ record GrpcCluster(Calls calls) implements EtcdCluster {
     public void promote(long memberId) {
         MemberPromoteRequest request =
                 MemberPromoteRequest.newBuilder().setID(memberId).build();
-        var unused =
-                calls.anyUnless(ClusterGrpc.getMemberPromoteMethod(), request, "can only promote a learner member");
+        var _ = calls.anyUnless(ClusterGrpc.getMemberPromoteMethod(), request, "can only promote a learner member");
     }
 
     @Override
     public void remove(long memberId) {
         MemberRemoveRequest request =
                 MemberRemoveRequest.newBuilder().setID(memberId).build();
-        var unused = calls.anyUnless(ClusterGrpc.getMemberRemoveMethod(), request, "member not found");
+        var _ = calls.anyUnless(ClusterGrpc.getMemberRemoveMethod(), request, "member not found");
     }
 
     @Override

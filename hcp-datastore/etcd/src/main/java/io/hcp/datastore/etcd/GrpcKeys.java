@@ -89,7 +89,7 @@ record GrpcKeys(Calls calls) implements EtcdKeys {
                 .setRevision(revision)
                 .setPhysical(true)
                 .build();
-        var unused = calls.anyUnless(
+        var _ = calls.anyUnless(
                 KVGrpc.getCompactMethod(), request, "mvcc: required revision has been compacted", COMPACTION.toNanos());
     }
 

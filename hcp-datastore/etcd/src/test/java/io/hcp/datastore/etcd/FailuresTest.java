@@ -29,7 +29,7 @@ class FailuresTest {
         SslHandler handler = new SslHandler(engine);
         EmbeddedChannel channel = new EmbeddedChannel(handler);
         channel.advanceTimeBy(1, TimeUnit.MINUTES);
-        long unused = channel.runScheduledPendingTasks();
+        var _ = channel.runScheduledPendingTasks();
         channel.releaseOutbound();
         return handler.handshakeFuture().cause();
     }

@@ -81,7 +81,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
 
     @Override
     public void prepareUpgrade() {
-        boolean unused = on(connection, there -> {
+        var _ = on(connection, there -> {
             TenantRoles.grantAdminOption(there);
             return true;
         });
@@ -92,7 +92,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
         Supplier<Optional<String>> trial = () -> TrialLogin.refusal(address.through(login.server()), password);
         return trial.get().flatMap(first -> {
             // A failover can look like a rejected login. In that case this query throws as well.
-            Server unused = server();
+            var _ = server();
             return trial.get();
         });
     }
@@ -191,7 +191,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
 
     private void admit(String tenantId, Optional<PostgresqlPassword> password) {
         String name = quoted(tenantId);
-        boolean unused = on(connection, there -> {
+        var _ = on(connection, there -> {
             boolean isThere = isPart(there, tenantId);
             TenantRoles roles = new TenantRoles(there, tenantId);
             if (password.isEmpty()
@@ -229,7 +229,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
     }
 
     private void revokeAllBut(String tenantId, String kept) {
-        boolean unused = on(connection, there -> {
+        var _ = on(connection, there -> {
             boolean isThere = isPart(there, tenantId);
             new TenantRoles(there, tenantId).revokeAllBut(kept);
             return isThere;
@@ -262,7 +262,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
 
     @Override
     public void noteOwner(String tenantId, String owner) {
-        boolean unused = on(connection, there -> {
+        var _ = on(connection, there -> {
             if (isFinished(there, tenantId)) {
                 return in(tenantId, tenantConnection -> {
                     run(
@@ -284,7 +284,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
     @Override
     public void remove(String tenantId) {
         exclude(tenantId);
-        boolean unused = on(connection, there -> {
+        var _ = on(connection, there -> {
             if (isPart(there, tenantId)) {
                 run(there, "DROP DATABASE " + quoted(tenantId) + " WITH (FORCE)");
             }
@@ -307,7 +307,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
     public String endLogFile() {
         return on(connection, there -> {
             // Force a commit, because point-in-time recovery needs a commit after its target time.
-            List<String> unused = texts(there, "SELECT pg_current_xact_id()");
+            var _ = texts(there, "SELECT pg_current_xact_id()");
             return texts(there, "SELECT pg_walfile_name(pg_switch_wal())").get(0);
         });
     }

@@ -211,7 +211,7 @@ final class KineKeys implements EtcdKeys {
 
     @Override
     public void compact(long revision) {
-        Integer unused = atomically(() -> run(FORGET.get(0), PreparedStatement::executeUpdate)
+        var _ = atomically(() -> run(FORGET.get(0), PreparedStatement::executeUpdate)
                 + run(FORGET.get(1), PreparedStatement::executeUpdate, revision)
                 + run(FORGET.get(2), PreparedStatement::executeUpdate, revision, revision));
     }
@@ -221,7 +221,7 @@ final class KineKeys implements EtcdKeys {
      * inserts a placeholder row (a "gap" row in kine's terms) with that id.
      */
     void raise(long revision) {
-        int unused = run(RAISE, PreparedStatement::executeUpdate, revision, revision, revision);
+        var _ = run(RAISE, PreparedStatement::executeUpdate, revision, revision, revision);
     }
 
     @Override

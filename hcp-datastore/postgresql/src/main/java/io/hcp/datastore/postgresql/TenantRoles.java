@@ -129,8 +129,7 @@ record TenantRoles(Connection connection, String tenantId) {
     void revokeAllBut(String kept) throws SQLException {
         for (String role : texts(connection, ALL + " AND rolname <> ?", tenantId, tenantId, MARK, kept)) {
             run(connection, "ALTER ROLE " + quoted(role) + " NOLOGIN");
-            List<String> unused =
-                    texts(connection, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ?", role);
+            var _ = texts(connection, "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = ?", role);
             if (!role.equals(tenantId)) {
                 drop(role);
             }

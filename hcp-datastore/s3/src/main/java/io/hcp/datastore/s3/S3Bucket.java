@@ -104,12 +104,12 @@ public final class S3Bucket implements Bucket, AutoCloseable {
 
     @Override
     public void upload(String name, SeekableByteChannel content) {
-        long unused = call("write", name, () -> upload(name).send(content));
+        var _ = call("write", name, () -> upload(name).send(content));
     }
 
     @Override
     public void mark(String name) {
-        long unused = call("write", name, () -> upload(name).send(new byte[0]));
+        var _ = call("write", name, () -> upload(name).send(new byte[0]));
     }
 
     private S3Upload upload(String name) {
@@ -122,7 +122,7 @@ public final class S3Bucket implements Bucket, AutoCloseable {
      */
     @Override
     public void delete(String name) {
-        int unused = call("delete", name, () -> {
+        var _ = call("delete", name, () -> {
             upload(name).abort();
             Set<String> deleted = new HashSet<>();
             Optional<HeadObjectResponse> found = head(name);

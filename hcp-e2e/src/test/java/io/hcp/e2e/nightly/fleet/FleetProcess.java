@@ -72,7 +72,7 @@ final class FleetProcess {
                 CertificateTemplate.client("warm-up", Duration.ofDays(1)),
                 KeyAlgorithm.ECDSA_P256);
         for (int i = 0; i < KEYS; i++) {
-            var unused = pki.issue(leaf, Clock.systemUTC());
+            var _ = pki.issue(leaf, Clock.systemUTC());
         }
     }
 

@@ -173,7 +173,7 @@ class FleetSpreadE2E {
         try (RunningFleet library = new RunningFleet(kubeconfig, LIBRARY);
                 RunningFleet plain = new RunningFleet(kubeconfig, PLAIN);
                 RunningFleet minimal = new RunningFleet(kubeconfig, MINIMAL)) {
-            var unused = List.of(
+            var _ = List.of(
                     run(library, "warm-up", WARM_UP), run(plain, "warm-up", WARM_UP), run(minimal, "warm-up", WARM_UP));
             for (int i = 1; i <= RUNS_OF_FEW; i++) {
                 for (RunningFleet fleet : List.of(library, plain, minimal)) {

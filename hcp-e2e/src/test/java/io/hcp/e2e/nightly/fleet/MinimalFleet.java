@@ -8,7 +8,7 @@ record MinimalFleet(List<ReadyTenant> tenants) implements Fleet {
     @Override
     public void apply() {
         Fleet.each(tenants, tenant -> {
-            var unused = tenant.write();
+            var _ = tenant.write();
         });
     }
 

@@ -54,7 +54,7 @@ record ReadyTenant(PlainRequests api, String name, String own, List<Part> object
         GenericKubernetesResource stored = api.parse(api.create(OWN, own));
         for (Part part : objects) {
             String body = part.json().replace(OWNER, stored.getMetadata().getUid());
-            String unused = part.applied() ? api.apply(part.kind(), part.name(), body) : api.create(part.kind(), body);
+            var _ = part.applied() ? api.apply(part.kind(), part.name(), body) : api.create(part.kind(), body);
         }
         return stored;
     }

@@ -62,7 +62,7 @@ final class RunningFleet implements AutoCloseable {
 
     /** Waits for the reply to the last command. */
     void await() {
-        String unused = answer();
+        var _ = answer();
     }
 
     /** Sends a command and waits for the reply. */

@@ -122,9 +122,7 @@ class ApiGapE2E {
                 hcp.delete("acme").await(SOON);
             }
         }
-        List<Row> rows = fields.stream()
-                .map(attempts -> attempts.get(attempts.size() - 1))
-                .toList();
+        List<Row> rows = fields.stream().map(attempts -> attempts.getLast()).toList();
         long repeated = fields.stream().filter(attempts -> attempts.size() > 1).count();
         assertThat(rows).filteredOn(row -> !row.holds()).isEmpty();
         assertThat(rows).filteredOn(Row::isLive).isNotEmpty();

@@ -48,7 +48,7 @@ final class ApiProber implements AutoCloseable {
     ApiProber(SSLContext tls, List<URI> endpoints) {
         this.tls = tls;
         this.endpoints = endpoints;
-        var unused = executor.scheduleAtFixedRate(this::probe, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = executor.scheduleAtFixedRate(this::probe, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
         awaitAnswers();
     }
 

@@ -68,7 +68,7 @@ class EtcdSizeE2E {
 
         private void write() {
             for (int i = 0; i < UPDATES / WRITERS; i++) {
-                long unused = etcd.keys().put(List.of(new KeyValue(KEY, VALUE, 0)));
+                var _ = etcd.keys().put(List.of(new KeyValue(KEY, VALUE, 0)));
             }
         }
 

@@ -94,7 +94,7 @@ public final class StoreCosts {
                         .kubernetesVersion(Programs.KUBERNETES_VERSION)
                         .build()))
                 .awaitReady(limit));
-        TenantUsage unused = hcp.get(names.get(0)).orElseThrow().usage(SETTLE);
+        var _ = hcp.get(names.get(0)).orElseThrow().usage(SETTLE);
         return names;
     }
 

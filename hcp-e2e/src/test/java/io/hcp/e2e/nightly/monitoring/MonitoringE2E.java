@@ -31,23 +31,6 @@ class MonitoringE2E {
             "helm upgrade hcp-operator hcp-operator/chart --namespace hcp-system --reset-then-reuse-values --wait --set ";
     private static final String RECIPIENT = SnapshotKey.generate().recipient();
 
-    private static final String FAULTY = """
-            apiVersion: hcp.io/v1alpha1
-            kind: TenantControlPlane
-            metadata: {name: down}
-            spec: {kubernetes: {version: %1$s}, controlPlane: {replicas: 1}}
-            ---
-            apiVersion: hcp.io/v1alpha1
-            kind: TenantControlPlane
-            metadata: {name: members}
-            spec: {kubernetes: {version: %1$s}, controlPlane: {replicas: 1}, dataStore: {etcd: {members: 3}}}
-            ---
-            apiVersion: hcp.io/v1alpha1
-            kind: TenantSnapshotSchedule
-            metadata: {name: often}
-            spec: {recipient: %2$s, interval: 10m, tenants: [members]}
-            """;
-
     @Test
     void alerts_healthyAndFaultyNamespaces_fireOnlyForTheFaults(@TempDir Path directory, TestReporter reporter)
             throws IOException {
@@ -94,7 +77,7 @@ class MonitoringE2E {
     private static void create(InstalledOperator operator) {
         inOperator(operator, "mkdir -m 500 /snapshots/faulty");
         operator.terminal().manage("faulty");
-        operator.write("faulty.yaml", FAULTY.formatted(Programs.KUBERNETES_VERSION, RECIPIENT));
+        operator.write("faulty.yaml", faultyTenant(Programs.KUBERNETES_VERSION, RECIPIENT));
         operator.run("kubectl -n faulty apply -f faulty.yaml");
         operator.apply(
                 "TenantControlPlane",
@@ -103,6 +86,25 @@ class MonitoringE2E {
         operator.apply("TenantSnapshotSchedule", "often", "recipient: " + RECIPIENT + "\ninterval: 10m");
         operator.run("kubectl wait tcp --all --all-namespaces --for=condition=Ready --timeout=10m");
         operator.apply("TenantOperation", "rotate", "tenant: acme\nrotate: {pauseAt: Requested}");
+    }
+
+    private static String faultyTenant(String version, String recipient) {
+        return """
+            apiVersion: hcp.io/v1alpha1
+            kind: TenantControlPlane
+            metadata: {name: down}
+            spec: {kubernetes: {version: %1$s}, controlPlane: {replicas: 1}}
+            ---
+            apiVersion: hcp.io/v1alpha1
+            kind: TenantControlPlane
+            metadata: {name: members}
+            spec: {kubernetes: {version: %1$s}, controlPlane: {replicas: 1}, dataStore: {etcd: {members: 3}}}
+            ---
+            apiVersion: hcp.io/v1alpha1
+            kind: TenantSnapshotSchedule
+            metadata: {name: often}
+            spec: {recipient: %2$s, interval: 10m, tenants: [members]}
+            """.formatted(version, recipient);
     }
 
     private static void enableMonitoring(InstalledOperator operator) {

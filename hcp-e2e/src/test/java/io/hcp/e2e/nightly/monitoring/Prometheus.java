@@ -32,19 +32,6 @@ import java.util.stream.Stream;
  * Operator. It also lists the targets, because Debian builds Prometheus without service discovery for Kubernetes.
  */
 final class Prometheus implements AutoCloseable {
-    /** Stand-ins for the CRDs of the Prometheus Operator, which accept any spec. */
-    private static final String CRD = """
-            ---
-            apiVersion: apiextensions.k8s.io/v1
-            kind: CustomResourceDefinition
-            metadata: {name: %2$ss.monitoring.coreos.com}
-            spec:
-              group: monitoring.coreos.com
-              scope: Namespaced
-              names: {kind: %1$s, plural: %2$ss}
-              versions:
-              - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
-            """;
 
     private final InstalledOperator operator;
     private final int port = FreePorts.next();
@@ -56,9 +43,25 @@ final class Prometheus implements AutoCloseable {
         operator.write(
                 "crds.yaml",
                 Stream.of("ServiceMonitor", "PodMonitor", "PrometheusRule")
-                        .map(kind -> CRD.formatted(kind, kind.toLowerCase(Locale.ROOT)))
+                        .map(kind -> definition(kind, kind.toLowerCase(Locale.ROOT)))
                         .collect(Collectors.joining()));
         operator.run("kubectl apply -f crds.yaml; kubectl wait -f crds.yaml --for=condition=Established");
+    }
+
+    /** Stand-ins for the CRDs of the Prometheus Operator, which accept any spec. */
+    private static String definition(String kind, String singular) {
+        return """
+            ---
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: %2$ss.monitoring.coreos.com}
+            spec:
+              group: monitoring.coreos.com
+              scope: Namespaced
+              names: {kind: %1$s, plural: %2$ss}
+              versions:
+              - {name: v1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}
+            """.formatted(kind, singular);
     }
 
     Prometheus(InstalledOperator operator) throws IOException {
@@ -66,7 +69,7 @@ final class Prometheus implements AutoCloseable {
         operator.write("rules.json", JsonText.write(spec("prometheusrule/hcp-operator")));
         writeConfiguration(List.of(operatorJob()));
         Path programs = PrometheusPrograms.provide();
-        String unused = operator.run(programs.resolve("promtool") + " check config prometheus.json");
+        var _ = operator.run(programs.resolve("promtool") + " check config prometheus.json");
         process = new ProcessBuilder(
                         programs.resolve("prometheus").toString(),
                         "--config.file=" + operator.terminal().file("prometheus.json"),
@@ -81,7 +84,7 @@ final class Prometheus implements AutoCloseable {
     /** Adds the targets of the PodMonitor, and finds the operator's pod again. */
     void addPodMonitor() {
         writeConfiguration(List.of(operatorJob(), tenantsJob()));
-        String unused = send(HttpRequest.newBuilder(url("/-/reload")).POST(HttpRequest.BodyPublishers.noBody()));
+        var _ = send(HttpRequest.newBuilder(url("/-/reload")).POST(HttpRequest.BodyPublishers.noBody()));
     }
 
     private Map<String, Object> operatorJob() {
@@ -192,7 +195,7 @@ final class Prometheus implements AutoCloseable {
 
     @Override
     public void close() {
-        Process unused = process.destroyForcibly().onExit().join();
+        var _ = process.destroyForcibly().onExit().join();
     }
 
     private static List<Map<String, Object>> objects(Map<String, Object> tree, String... path) {

@@ -286,7 +286,7 @@ class FleetRestE2E {
                 var endpoints = client.endpoints().inNamespace("default").withName("kubernetes");
                 var binding = client.rbac().clusterRoleBindings().withName(KUBELETS);
                 String address = endpoints.get().getSubsets().toString();
-                var unused = endpoints.edit(found -> found.edit().withSubsets().build());
+                var _ = endpoints.edit(found -> found.edit().withSubsets().build());
                 var other = binding.get()
                         .edit()
                         .editMetadata()

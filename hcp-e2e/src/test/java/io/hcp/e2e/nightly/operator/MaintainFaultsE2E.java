@@ -198,7 +198,7 @@ class MaintainFaultsE2E {
             Instant ending = Instant.now();
             api.begin(trouble, SHARE);
             TENANTS.forEach(plain::delete);
-            boolean unused = isSoon(() -> plain.objects().isEmpty());
+            var _ = isSoon(() -> plain.objects().isEmpty());
             api.begin(Trouble.NONE, 0);
             troubled = troubled.plus(Duration.between(ending, Instant.now()));
             await().pollInterval(Duration.ofMillis(500))
@@ -233,13 +233,13 @@ class MaintainFaultsE2E {
 
     private void damage(String tenant) {
         KubernetesClient client = plain.client();
-        var unusedBudget = client.policy()
+        var _ = client.policy()
                 .v1()
                 .podDisruptionBudget()
                 .inNamespace(NAMESPACE)
                 .withName(tenant)
                 .delete();
-        var unusedService = client.services()
+        var _ = client.services()
                 .inNamespace(NAMESPACE)
                 .withName(tenant + "-etcd")
                 .delete();

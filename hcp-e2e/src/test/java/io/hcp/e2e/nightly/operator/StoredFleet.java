@@ -121,7 +121,7 @@ public record StoredFleet(KubernetesClient client, String namespace) {
         reportReady(etcd, etcd.getSpec().getReplicas());
         reportReady(controlPlane, controlPlane.getSpec().getReplicas());
         resource.setAdditionalProperty("status", status(resource, server, claim(objects), certificates));
-        var unused = client.resource(resource).updateStatus();
+        var _ = client.resource(resource).updateStatus();
     }
 
     /** Writes the status that the workload's controller would write. */
@@ -129,7 +129,7 @@ public record StoredFleet(KubernetesClient client, String namespace) {
         String status = """
                 {"status": {"observedGeneration": 1, "replicas": %1$d, "updatedReplicas": %1$d,
                             "readyReplicas": %1$d, "availableReplicas": %1$d}}""".formatted(replicas);
-        var unused = client.resource(workload)
+        var _ = client.resource(workload)
                 .inNamespace(namespace)
                 .subresource("status")
                 .patch(PatchContext.of(PatchType.JSON_MERGE), status);
@@ -201,7 +201,7 @@ public record StoredFleet(KubernetesClient client, String namespace) {
     }
 
     private void apply(HasMetadata object) {
-        var unused = client.resource(object)
+        var _ = client.resource(object)
                 .inNamespace(namespace)
                 .fieldManager("hcp")
                 .forceConflicts()

@@ -51,36 +51,6 @@ class CredentialsE2E {
     private static final Duration LIMIT = Duration.ofMinutes(6);
     private static final int SOME_WRITES = 30;
 
-    /** A user-managed CloudNativePG cluster, whose operator sets the administrator's password from a Secret. */
-    private static final String CLUSTER = """
-            apiVersion: postgresql.cnpg.io/v1
-            kind: Cluster
-            metadata: {name: existing}
-            spec:
-              instances: 3
-              imageName: %s
-              storage: {size: 1Gi}
-              resources: {requests: {cpu: 100m, memory: 256Mi}} # what hcp requests for its own clusters
-              certificates: {serverCASecret: authority, clientCASecret: authority}
-              postgresql:
-                pg_hba: [%s]
-                synchronous: {method: any, number: 1, failoverQuorum: true}
-              bootstrap:
-                initdb:
-                  postInitSQL:
-                  - CREATE ROLE hcp_administrator LOGIN CREATEROLE CREATEDB
-                  - CREATE ROLE hcp_manager IN ROLE hcp_administrator
-                  - ALTER ROLE hcp_manager SET role = hcp_administrator
-              managed:
-                roles:
-                - {name: hcp_manager, login: true, inRoles: [hcp_administrator], passwordSecret: {name: database-password}}
-            ---
-            apiVersion: v1
-            kind: Service
-            metadata: {name: outside}
-            spec: {type: LoadBalancer, ports: [{port: 5432}], selector: {cnpg.io/cluster: existing, cnpg.io/instanceRole: primary}}
-            """;
-
     @RegisterExtension
     static final SharedCluster UNDER = SharedCluster.withImages(() -> PostgresImage.all());
 
@@ -155,7 +125,7 @@ class CredentialsE2E {
                 reporter,
                 "CloudNativePG with PostgreSQL " + major + ": "
                         + underLoad(namespace, certificates, store, rotate, () -> killPrimary(namespace)));
-        var unused = under().genericKubernetesResources("postgresql.cnpg.io/v1", "Cluster")
+        var _ = under().genericKubernetesResources("postgresql.cnpg.io/v1", "Cluster")
                 .inNamespace(namespace)
                 .delete();
     }
@@ -166,7 +136,7 @@ class CredentialsE2E {
     }
 
     private static String createCluster(String namespace, String image) {
-        String yaml = CLUSTER.formatted(image, String.join(", ", PasswordSecrets.LOGINS));
+        String yaml = clusterManifest(image, String.join(", ", PasswordSecrets.LOGINS));
         under().load(new ByteArrayInputStream(yaml.getBytes(StandardCharsets.UTF_8)))
                 .inNamespace(namespace)
                 .create();
@@ -190,10 +160,42 @@ class CredentialsE2E {
                 + ":5432";
     }
 
+    /** A user-managed CloudNativePG cluster, whose operator sets the administrator's password from a Secret. */
+    private static String clusterManifest(String image, String logins) {
+        return """
+            apiVersion: postgresql.cnpg.io/v1
+            kind: Cluster
+            metadata: {name: existing}
+            spec:
+              instances: 3
+              imageName: %s
+              storage: {size: 1Gi}
+              resources: {requests: {cpu: 100m, memory: 256Mi}} # what hcp requests for its own clusters
+              certificates: {serverCASecret: authority, clientCASecret: authority}
+              postgresql:
+                pg_hba: [%s]
+                synchronous: {method: any, number: 1, failoverQuorum: true}
+              bootstrap:
+                initdb:
+                  postInitSQL:
+                  - CREATE ROLE hcp_administrator LOGIN CREATEROLE CREATEDB
+                  - CREATE ROLE hcp_manager IN ROLE hcp_administrator
+                  - ALTER ROLE hcp_manager SET role = hcp_administrator
+              managed:
+                roles:
+                - {name: hcp_manager, login: true, inRoles: [hcp_administrator], passwordSecret: {name: database-password}}
+            ---
+            apiVersion: v1
+            kind: Service
+            metadata: {name: outside}
+            spec: {type: LoadBalancer, ports: [{port: 5432}], selector: {cnpg.io/cluster: existing, cnpg.io/instanceRole: primary}}
+            """.formatted(image, logins);
+    }
+
     private static void killPrimary(String namespace) {
         var primary = under().pods().inNamespace(namespace).withLabel("cnpg.io/instanceRole", "primary");
         Pod killed = primary.list().getItems().get(0);
-        var unused = under().resource(killed).withGracePeriod(0).delete();
+        var _ = under().resource(killed).withGracePeriod(0).delete();
         await().atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
                 .until(() -> primary.list().getItems().stream()

@@ -121,7 +121,7 @@ final class Faults {
     }
 
     private String kill(Pod pod) {
-        var unused = client.resource(pod).withGracePeriod(0).delete();
+        var _ = client.resource(pod).withGracePeriod(0).delete();
         return pod.getMetadata().getName();
     }
 

@@ -43,7 +43,7 @@ final class Maintainers implements AutoCloseable {
             if (!process.isAlive()) {
                 throw new AssertionError("the process of version " + version + " has ended by itself");
             }
-            Process unused = process.destroyForcibly().onExit().join();
+            var _ = process.destroyForcibly().onExit().join();
         });
         return found.isPresent();
     }

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
-import io.hcp.api.plan.Plan;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.KubernetesBackend;
 import io.hcp.core.Manifests;
@@ -136,7 +135,7 @@ class SoakE2E {
             Faults faults = new Faults(UNDER.cluster(), maintainers, sharedEtcd, server, random);
             soak(hcp, faults, kubectl);
             // The first version does not reconcile tenants that a later version created.
-            boolean unused = maintainers.kill(Version.FIRST);
+            var _ = maintainers.kill(Version.FIRST);
             // A copy that does not return must not hide whether a write was lost.
             assertAll(() -> awaitRecoveryOrDiagnose(hcp, faults, kubectl), this::assertNothingLost);
             Figure.publish(reporter, checkFaultsAndSummarize(faults));
@@ -155,7 +154,7 @@ class SoakE2E {
                     .create());
             await().atMost(LIMIT).pollInterval(Duration.ofSeconds(2)).untilAsserted(SoakE2E::assertReconciled);
             say("the " + version + " version has created " + tenants.size() + " tenants");
-            boolean unused = maintainers.kill(version);
+            var _ = maintainers.kill(version);
         }
         hcp.list()
                 .forEach(tenant -> clients.put(
@@ -186,7 +185,7 @@ class SoakE2E {
             return;
         }
         try {
-            Plan unused = hcp.plan(ON_CLOUDNATIVE_PG);
+            var _ = hcp.plan(ON_CLOUDNATIVE_PG);
         } catch (HcpException e) {
             Matcher command = COMMAND.matcher(e.remedy());
             if (command.find()) {

@@ -28,7 +28,7 @@ final class SoakProcess {
                         .etcd(new GrpcEtcdConnector())
                         .postgresql(new JdbcPostgresqlConnector()))) {
             hcp.maintain();
-            int unused = System.in.read();
+            var _ = System.in.read();
         }
     }
 }

@@ -139,7 +139,7 @@ final class Web {
     static String run(KubernetesClient client, Pod pod, String... command) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         try (ExecWatch exec = client.pods().resource(pod).writingOutput(output).exec(command)) {
-            Integer unused = exec.exitCode().orTimeout(20, TimeUnit.SECONDS).join();
+            var _ = exec.exitCode().orTimeout(20, TimeUnit.SECONDS).join();
         }
         return output.toString(StandardCharsets.UTF_8);
     }

@@ -27,7 +27,6 @@ class OlderKubeletsE2E {
     private static final String EARLIER = "1.35.4";
     private static final String REFUSAL =
             "kubelet v" + VERSION + " is newer than the control plane: install one of 1.35 or older";
-    private static final String NODE = "{apiVersion: v1, kind: Node, metadata: {name: %s}}";
     private static final List<String> KUBELETS = List.of(EARLIER, "1.33.13");
 
     @RegisterExtension
@@ -64,7 +63,7 @@ class OlderKubeletsE2E {
             assertPodsWork(tenant);
 
             TenantWorker newer = UNDER.cluster().addWorker(VERSION, EARLIER);
-            String unused = newer.join(tenant.tenant().joinToken(Duration.ofMinutes(5)))
+            var _ = newer.join(tenant.tenant().joinToken(Duration.ofMinutes(5)))
                     .orThrow(); // kubeadm does not check the kubelet's version
 
             await().atMost(LIMIT)
@@ -74,7 +73,9 @@ class OlderKubeletsE2E {
                     .doesNotContain(newer.name());
 
             // A Node that already exists is accepted with any kubelet version.
-            tenant.kubectl().apply(NODE.formatted(newer.name())).orThrow();
+            tenant.kubectl()
+                    .apply("{apiVersion: v1, kind: Node, metadata: {name: %s}}".formatted(newer.name()))
+                    .orThrow();
             tell(tenant.kubectl()
                     .run(LIMIT, "wait", "node", newer.name(), "--for=condition=Ready", "--timeout=240s")
                     .orThrow());

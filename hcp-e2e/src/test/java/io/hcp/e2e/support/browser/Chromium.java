@@ -25,7 +25,7 @@ public final class Chromium {
      * @param profile the user data directory
      */
     public static List<String> command(Path profile, String... arguments) {
-        String unused = CommandLine.run(
+        var _ = CommandLine.run(
                         INSTALL_TIMEOUT, Map.of("DEBIAN_FRONTEND", "noninteractive"), List.of("bash", "-euc", INSTALL))
                 .orThrow();
         List<String> command = new ArrayList<>(List.of(

@@ -44,10 +44,15 @@ public final class OperatorCluster {
         return cluster;
     }
 
-    /** Returns a base image with a Java runtime. */
+    /** Returns a base image with conda-forge's Java runtime, because Debian 12 has no Java 25. */
     public static Image javaImage() {
-        return DebianImage.provide(
-                "java:17", "java-17", "openjdk-17-jre-headless", "--essential-hook='mkdir -p $1/usr/share/man/man1'");
+        Image debian = DebianImage.provide("debian:12", "debian-12", "libstdc++6");
+        return DebianImage.extend(debian, "java:25", "java-25", """
+                micromamba create --quiet --yes --prefix "$PWD/opt/java" --relocate-prefix /opt/java \\
+                    --override-channels --channel conda-forge --always-copy openjdk=25
+                rm -rf opt/java/{include,fonts,share} opt/java/lib/jvm/{jmods,lib/src.zip}
+                mkdir -p usr/local/bin
+                ln -s /opt/java/lib/jvm/bin/java usr/local/bin/""", List.of("/bin/bash"));
     }
 
     private static void buildImage(Image base, Path archive) {
@@ -56,7 +61,6 @@ public final class OperatorCluster {
         String script = Checkout.TOP.resolve("examples/run").toString();
         List<String> command = List.of(
                 script, "operator-image", Terminal.IMAGE, "--base=tar://" + baseArchive, "--archive=" + archive);
-        String unused =
-                CommandLine.run(Duration.ofMinutes(15), Map.of(), command).orThrow();
+        var _ = CommandLine.run(Duration.ofMinutes(15), Map.of(), command).orThrow();
     }
 }

@@ -45,7 +45,7 @@ public final class LibraryProcess {
                         mortal(arguments[2]))) {
             ask(hcp, arguments[3], arguments[4]);
             System.out.println("done");
-            int unused = System.in.read(); // waits until killed or the input closes
+            var _ = System.in.read(); // waits until killed or the input closes
         }
     }
 

@@ -93,7 +93,7 @@ public final class DatabaseOperator {
         client.load(new ByteArrayInputStream(manifest.getBytes(StandardCharsets.UTF_8))).items().stream()
                 .filter(object -> !object.getApiVersion().startsWith("cert-manager.io"))
                 .forEach(object -> client.resource(object).forceConflicts().serverSideApply());
-        Object unused = client.apps()
+        var _ = client.apps()
                 .deployments()
                 .inNamespace(NAMESPACE)
                 .withName(deployment)

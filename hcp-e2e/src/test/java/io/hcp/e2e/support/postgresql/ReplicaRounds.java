@@ -79,7 +79,7 @@ public final class ReplicaRounds implements AutoCloseable {
                 trouble.happen();
             }
             for (Future<?> writer : running) {
-                Object unused = writer.get();
+                var _ = writer.get();
             }
             seconds = (System.nanoTime() - begun) / 1e9;
         } finally {

@@ -33,7 +33,7 @@ public final class ClassBalancers implements AutoCloseable {
         this.client = client;
         this.type = type;
         this.balancer = balancer;
-        var unused = controller.scheduleWithFixedDelay(this::serve, 0, 200, TimeUnit.MILLISECONDS);
+        var _ = controller.scheduleWithFixedDelay(this::serve, 0, 200, TimeUnit.MILLISECONDS);
     }
 
     private void serve() {

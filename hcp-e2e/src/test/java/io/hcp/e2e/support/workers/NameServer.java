@@ -12,15 +12,6 @@ import java.util.TreeMap;
 
 /** The DNS server that worker nodes ask, for the names of one domain. */
 public final class NameServer implements AutoCloseable {
-    private static final String COREFILE = """
-            %1$s:53 {
-                bind %2$s
-                hosts %3$s %1$s {
-                    ttl 5
-                    reload 1s
-                }
-            }
-            """;
 
     private final Path directory;
     private final Process process;
@@ -30,8 +21,7 @@ public final class NameServer implements AutoCloseable {
         try {
             directory = Files.createTempDirectory("hcp-names-");
             Path hosts = Files.createFile(directory.resolve("hosts"));
-            Path file = Files.writeString(
-                    directory.resolve("Corefile"), COREFILE.formatted(domain, Names.BRIDGE_ADDRESS, hosts));
+            Path file = Files.writeString(directory.resolve("Corefile"), corefile(domain, Names.BRIDGE_ADDRESS, hosts));
             ProcessBuilder server = new ProcessBuilder(
                             Programs.provide("coredns").toString(), "-conf", file.toString())
                     .redirectErrorStream(true)
@@ -42,6 +32,18 @@ public final class NameServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static String corefile(String domain, String address, Path hosts) {
+        return """
+            %1$s:53 {
+                bind %2$s
+                hosts %3$s %1$s {
+                    ttl 5
+                    reload 1s
+                }
+            }
+            """.formatted(domain, address, hosts);
     }
 
     public synchronized void point(String name, String address) {
@@ -60,7 +62,7 @@ public final class NameServer implements AutoCloseable {
     @Override
     public void close() {
         process.destroy();
-        var unused = process.onExit().join();
-        String unusedOutput = Shell.script("rm -rf " + directory);
+        var _ = process.onExit().join();
+        var _ = Shell.script("rm -rf " + directory);
     }
 }

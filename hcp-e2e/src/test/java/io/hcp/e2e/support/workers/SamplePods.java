@@ -55,7 +55,7 @@ public record SamplePods(Kubectl kubectl, KubernetesClient client) {
             """.formatted(Image.BUSYBOX);
 
     public void create() {
-        String unused = kubectl.apply(WEB).orThrow();
+        var _ = kubectl.apply(WEB).orThrow();
     }
 
     public List<String> names() {

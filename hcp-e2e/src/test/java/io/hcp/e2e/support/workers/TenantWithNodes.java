@@ -185,7 +185,7 @@ public final class TenantWithNodes implements AutoCloseable {
 
     /** Creates a Service and calls it, to assert that CoreDNS and kube-proxy still receive updates. */
     public void assertServicesWork(String name) {
-        String unused = kubectl.run("expose", "deployment", "web", "--name=" + name, "--port=80", "--target-port=8080")
+        var _ = kubectl.run("expose", "deployment", "web", "--name=" + name, "--port=80", "--target-port=8080")
                 .orThrow();
         String[] wget = {
             "exec",

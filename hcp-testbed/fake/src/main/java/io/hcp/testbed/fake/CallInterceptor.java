@@ -81,7 +81,7 @@ final class CallInterceptor {
         }
         if (fault instanceof Fault.LostReply lost) {
             if (sort != FailureKind.ONCE) {
-                var unused = body.get();
+                var _ = body.get();
             }
             throw failure(call, lost.kind(), "the reply was lost");
         }
@@ -90,7 +90,7 @@ final class CallInterceptor {
             life.requireAlive();
         }
         if (fault instanceof Fault.Twice && sort != FailureKind.ONCE) {
-            var unused = body.get();
+            var _ = body.get();
         }
         return body.get();
     }

@@ -209,7 +209,7 @@ final class CooperativeTime implements Time {
         Runnable resume = () -> count(0, waiting.getAndSet(false) ? own : 0);
         count(0, -own);
         // The task counts as running from the completion on, and not only once its thread has woken up.
-        var unused = end.whenComplete((result, failure) -> resume.run());
+        var _ = end.whenComplete((result, failure) -> resume.run());
         try {
             Time.super.join(end, limit);
         } finally {

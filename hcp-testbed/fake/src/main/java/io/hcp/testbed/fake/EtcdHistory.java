@@ -67,7 +67,7 @@ final class EtcdHistory {
 
     /** Deletes the keys whose leases have expired. */
     void expire(LongPredicate over) {
-        long unused = delete(all(KeyRange.all()).stream()
+        var _ = delete(all(KeyRange.all()).stream()
                 .filter(entry -> entry.lease() != 0 && over.test(entry.lease()))
                 .toList());
     }
@@ -81,7 +81,7 @@ final class EtcdHistory {
     }
 
     private void set(Octets key, Optional<KeyValue> entry) {
-        keys.computeIfAbsent(key, unused -> new TreeMap<>()).put(revision, entry);
+        keys.computeIfAbsent(key, _ -> new TreeMap<>()).put(revision, entry);
     }
 
     /** Discards the key versions that are only needed to read revisions before {@code first}. */

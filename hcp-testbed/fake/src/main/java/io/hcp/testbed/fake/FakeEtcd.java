@@ -200,7 +200,7 @@ public final class FakeEtcd {
     }
 
     Optional<Duration> remaining(long lease) {
-        EtcdHistory unused = settled();
+        var _ = settled();
         return Optional.ofNullable(leases.get(lease)).map(end -> Duration.between(time.instant(), end));
     }
 

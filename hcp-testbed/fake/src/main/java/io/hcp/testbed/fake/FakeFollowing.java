@@ -56,9 +56,10 @@ final class FakeFollowing {
             this.watcher = watcher;
         }
 
+        @SuppressWarnings("ReferenceEquality") // Every change creates a new map.
         void deliverChanges(SortedMap<String, ClusterObject> objects) {
             if (objects == last) {
-                return; // Every change creates a new map, and this is still the same instance.
+                return;
             }
             objects.forEach((id, object) -> {
                 if (followed.test(object) && !object.equals(known.put(id, object))) {

@@ -107,7 +107,7 @@ final class FakeStorage implements Storage {
                 throw new IllegalStateException("cannot raise the revision while etcd is running");
             }
             FakeEtcd own = access.world().etcdOf(access.tenant());
-            boolean unused = access.machine().life().write(() -> {
+            var _ = access.machine().life().write(() -> {
                 own.forgetAndGoOn(by);
                 return true;
             });

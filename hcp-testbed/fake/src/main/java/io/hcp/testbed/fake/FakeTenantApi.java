@@ -128,7 +128,7 @@ final class FakeTenantApi implements TenantApi {
 
     @Override
     public void write(URI apiServer, List<TenantObject> objects) {
-        boolean unused = access.read("api.write", state -> {
+        var _ = access.read("api.write", state -> {
             for (TenantObject object : objects) {
                 requireServing(state, apiServer, object.path());
                 access.world().inside().write(access.tenant(), object);

@@ -409,7 +409,7 @@ public final class FakeUnderCluster implements UnderCluster {
     public Runnable preempt(Preemption preemption) {
         world.preempted().put(preemption, this);
         return () -> {
-            boolean unused = world.preempted().remove(preemption, this);
+            var _ = world.preempted().remove(preemption, this);
         };
     }
 

@@ -106,7 +106,7 @@ final class FakeUnderObjects implements ClusterObjects {
     }
 
     private void note(String verb, Kind kind) {
-        boolean unused = ask(verb, kind, () -> true);
+        var _ = ask(verb, kind, () -> true);
     }
 
     private <T> T ask(String verb, Kind kind, Supplier<T> body) {
@@ -136,7 +136,7 @@ final class FakeUnderObjects implements ClusterObjects {
 
     @Override
     public void requireAccepted(ClusterObject fields) {
-        ClusterObject unused = ask(
+        var _ = ask(
                 "dryRun",
                 fields.kind(),
                 () -> cluster.read(() -> {
@@ -174,7 +174,7 @@ final class FakeUnderObjects implements ClusterObjects {
 
     @Override
     public void deleteAsUser(ClusterObject object) {
-        var unused = asUser("delete", object, () -> world.api().delete(object));
+        var _ = asUser("delete", object, () -> world.api().delete(object));
     }
 
     private <T> T asUser(String verb, ClusterObject object, Supplier<T> write) {
@@ -235,7 +235,7 @@ final class FakeUnderObjects implements ClusterObjects {
 
     @Override
     public void deleteUnchanged(Lease lease, ClusterObject object) {
-        boolean unused = ask(
+        var _ = ask(
                 "delete",
                 object.kind(),
                 () -> cluster.write(lease, () -> {
@@ -249,7 +249,7 @@ final class FakeUnderObjects implements ClusterObjects {
         if (grace.toSeconds() < 1) {
             throw new IllegalArgumentException("pod " + pod.name() + " is force-deleted, although it may still run");
         }
-        Optional<ClusterObject> unused = delete(lease, pod);
+        var _ = delete(lease, pod);
     }
 
     @Override

@@ -138,7 +138,7 @@ final class UnderApiServer {
         ClusterObject next = admission.apply(ours ? UnderFields.managed(all, own) : all);
         UnderStatefulSets.requireMutable(before.live(), next);
         volumes.requireAllowed(before.live(), next);
-        ClusterObject unused = defaults.apply(next); // This call only validates the object.
+        var _ = defaults.apply(next); // This call only validates the object.
         return new UnderEntries.Entry(
                 generation(before.live(), next), ours ? own : before.ours(), ours ? before.others() : own);
     }
@@ -206,7 +206,7 @@ final class UnderApiServer {
         UnderEntries.Entry found = entries.get(object.id());
         if (found != null) {
             requireSame(object, found.live());
-            Optional<ClusterObject> unused = delete(found.live());
+            var _ = delete(found.live());
         }
     }
 

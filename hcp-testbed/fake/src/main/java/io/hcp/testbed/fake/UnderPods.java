@@ -137,7 +137,7 @@ public final class UnderPods {
             return Optional.of("pods \"%s\" is forbidden: %s".formatted(name, refusal.get()));
         }
         world.entries().place(pod.with(node(pod).orElse(null), "spec", "nodeName"));
-        boolean unused = world.apiServers().start(pod);
+        var _ = world.apiServers().start(pod);
         return Optional.empty();
     }
 

@@ -133,7 +133,7 @@ public final class UnderServices {
             boolean name = point.matches(".*[g-z].*");
             given.add(Map.of(name ? "hostname" : "ip", point.replace("%d", String.valueOf(number))));
         }
-        return given;
+        return List.copyOf(given);
     }
 
     private ClusterObject withNodePorts(ClusterObject service, long number) {

@@ -191,7 +191,7 @@ final class UnderStatefulSets {
                     .filter(pod -> setOf(pod).equals(set) && OwnEtcds.isMember(pod))
                     .toList();
             int count = members.stream().mapToInt(pod -> ordinal(pod) + 1).max().orElse(0);
-            long unused = runMembers(set, members, count);
+            var _ = runMembers(set, members, count);
         }
     }
 

@@ -206,7 +206,7 @@ public final class UnderWorld {
      * overwritten, as with {@code --force-conflicts}.
      */
     public synchronized void applyAsOther(ClusterObject fields) {
-        ClusterObject unused = api.apply(fields, false);
+        var _ = api.apply(fields, false);
     }
 
     /**

@@ -21,7 +21,7 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
     private final VirtualTime time;
     private final Consumer<VirtualScheduler> end;
     private final PriorityQueue<Task<?>> tasks = new PriorityQueue<>(
-            Comparator.<Task<?>>comparingLong(task -> task.due).thenComparing(task -> task.number));
+            Comparator.<Task<?>>comparingLong(task -> task.due).thenComparingLong(task -> task.number));
     private long numbers;
     private boolean closed;
 
@@ -115,12 +115,12 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
 
     @Override
     public void execute(Runnable work) {
-        ScheduledFuture<?> unused = schedule(work, 0, TimeUnit.NANOSECONDS);
+        var _ = schedule(work, 0, TimeUnit.NANOSECONDS);
     }
 
     @Override
     public void shutdown() {
-        var unused = shutdownNow();
+        var _ = shutdownNow();
     }
 
     @Override

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -97,11 +96,11 @@ public final class VirtualTime implements Time {
     public <T> CompletableFuture<T> orTimeout(CompletableFuture<T> result, Duration limit) {
         if (!result.isDone()) {
             ScheduledExecutorService scheduler = scheduler(Thread::new);
-            ScheduledFuture<?> unusedTimeout = scheduler.schedule(
+            var _ = scheduler.schedule(
                     () -> result.completeExceptionally(new TimeoutException()),
                     Time.nanos(limit),
                     TimeUnit.NANOSECONDS);
-            var unused = result.whenComplete((value, failure) -> scheduler.shutdown());
+            var _ = result.whenComplete((value, failure) -> scheduler.shutdown());
         }
         return result;
     }

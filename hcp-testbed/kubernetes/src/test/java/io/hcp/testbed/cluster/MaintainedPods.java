@@ -131,7 +131,7 @@ public abstract class MaintainedPods {
     /** Replaces an object, as {@code kubectl edit} would. */
     protected void replaceAsUser(ClusterObject edited) {
         try (FakeUnderCluster user = world.open()) {
-            ClusterObject unused = user.objects().replaceAsUser(edited);
+            var _ = user.objects().replaceAsUser(edited);
         }
     }
 

@@ -88,7 +88,7 @@ public abstract class RemediedPods {
         FakeEtcd etcd = world.ownEtcd("acme-etcd");
         try (EtcdClient client =
                 new ContractEtcd(etcd.connector(), etcd.endpoints(), ContractEtcd.newAuthority()).as("root")) {
-            long unused = client.keys().put(List.of(new KeyValue(POD, Octets.utf8("running"), 0)));
+            var _ = client.keys().put(List.of(new KeyValue(POD, Octets.utf8("running"), 0)));
         }
         reconcile();
     }
@@ -155,7 +155,7 @@ public abstract class RemediedPods {
         Path file = directory.resolve(fileName);
         with(hcp -> {
             try {
-                var unused = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
+                var _ = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

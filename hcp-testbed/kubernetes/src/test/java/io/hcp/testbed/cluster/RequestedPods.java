@@ -164,7 +164,7 @@ public abstract class RequestedPods extends MaintainedPods {
         var etcd = world.ownEtcd("acme-etcd");
         try (EtcdClient client =
                 new ContractEtcd(etcd.connector(), etcd.endpoints(), ContractEtcd.newAuthority()).as("root")) {
-            long unused = client.keys().put(List.of(new KeyValue(Octets.utf8(PODS + name), Octets.utf8(name), 0)));
+            var _ = client.keys().put(List.of(new KeyValue(Octets.utf8(PODS + name), Octets.utf8(name), 0)));
         }
     }
 

@@ -62,6 +62,6 @@ public final class StoredLeases {
     }
 
     public synchronized void put(ClusterObject lease) {
-        Answer unused = store(new ClusterObject(Kind.LEASE, lease.tree()).with("uid-" + ++version, "metadata", "uid"));
+        var _ = store(new ClusterObject(Kind.LEASE, lease.tree()).with("uid-" + ++version, "metadata", "uid"));
     }
 }

@@ -48,7 +48,7 @@ public final class DebianImage {
             String all = EXTEND.replace("FILE", archive.toString())
                     .replace("BASE", base.root().orElseThrow().toString())
                     .replace("SCRIPT", script);
-            String unused = CommandLine.run(LIMIT, Map.of(), List.of("bash", "-euc", all))
+            var _ = CommandLine.run(LIMIT, Map.of(), List.of("bash", "-euc", all))
                     .orThrow();
         }
         return new Image(name, Map.of(), Map.of(), entrypoint, List.of(), Optional.of(archive));
@@ -69,8 +69,7 @@ public final class DebianImage {
             String script = MAKE.replace("FILE", archive.toString())
                     .replace("PACKAGES", packages)
                     .replace("OPTIONS", String.join(" ", options));
-            String unused = CommandLine.run(
-                            LIMIT, Map.of("DEBIAN_FRONTEND", "noninteractive"), List.of("bash", "-euc", script))
+            var _ = CommandLine.run(LIMIT, Map.of("DEBIAN_FRONTEND", "noninteractive"), List.of("bash", "-euc", script))
                     .orThrow();
         }
         return new Image(name, Map.of(), Map.of(), List.of(), List.of("/bin/bash"), Optional.of(archive));

@@ -25,30 +25,38 @@ public record NodeFiles(CertificateAuthority authority, String authorityPem, URI
     private static final Duration VALIDITY = Duration.ofDays(30);
     private static final Clock CLOCK = Clock.systemUTC();
 
-    private static final String CONTAINERD = """
-            version = 2
-            disabled_plugins = ["io.containerd.internal.v1.opt", "io.containerd.snapshotter.v1.btrfs"]
-            [plugins."io.containerd.grpc.v1.cri"]
-              sandbox_image = "%s"
-              # Lowering a process's score needs CAP_SYS_RESOURCE, which root lacks on some machines.
-              restrict_oom_score_adj = true
-              [plugins."io.containerd.grpc.v1.cri".cni]
-                bin_dir = "/usr/lib/cni"
-                conf_dir = "/etc/cni/net.d"
-            """;
-
-    private static final String CNI = """
-            {"cniVersion": "0.4.0", "name": "under", "plugins": [
-              {"type": "bridge", "bridge": "cni0", "isGateway": true, "ipMasq": false, "hairpinMode": true,
-               "ipam": {"type": "host-local", "ranges": [[{"subnet": "%s"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
-              {"type": "portmap", "capabilities": {"portMappings": true}}]}
-            """;
+    /**
+     * Writes the files of a node of the under cluster.
+     *
+     * @param etc the overlay on the host's {@code /etc}
+     * @param index the node's index, from 1
+     */
+    public void write(Path etc, int index, String name) {
+        String address = Names.nodeAddress(index);
+        Path pki = etc.resolve("kubernetes/pki");
+        Shell.write(pki.resolve("ca.crt"), authorityPem);
+        Credential kubelet = issue(CertificateTemplate.client("system:node:" + name, VALIDITY, "system:nodes")
+                .withUsage(CertificateUsage.SERVER_AUTH)
+                .withDnsNames(name)
+                .withIpAddresses(address));
+        Shell.write(pki.resolve("kubelet.crt"), kubelet.certificatePem());
+        Shell.write(pki.resolve("kubelet.key"), kubelet.keyPem());
+        kubeconfig(etc.resolve("kubernetes/kubelet.conf"), kubelet);
+        kubeconfig(
+                etc.resolve("kubernetes/kube-proxy.conf"),
+                issue(CertificateTemplate.client("system:kube-proxy", VALIDITY)));
+        Shell.write(
+                etc.resolve("kubernetes/kubelet.yaml"),
+                kubeletConfiguration(address, Names.DNS_ADDRESS, Names.namespace(index), sync.toSeconds()));
+        writeMachine(etc, index, name, "node.sh", "search .\n");
+    }
 
     /**
      * The template of the kubelet configuration. The eviction thresholds are low because all nodes share the host's
      * disk and memory. With the defaults, the usage of one node could cause evictions on all nodes.
      */
-    private static final String KUBELET = """
+    private static String kubeletConfiguration(String address, String dnsAddress, String cgroupRoot, long syncSeconds) {
+        return """
             apiVersion: kubelet.config.k8s.io/v1beta1
             kind: KubeletConfiguration
             authentication:
@@ -73,32 +81,7 @@ public record NodeFiles(CertificateAuthority authority, String authorityPem, URI
             resolvConf: /etc/resolv.conf
             staticPodPath: ""
             syncFrequency: %4$ds
-            """;
-
-    /**
-     * Writes the files of a node of the under cluster.
-     *
-     * @param etc the overlay on the host's {@code /etc}
-     * @param index the node's index, from 1
-     */
-    public void write(Path etc, int index, String name) {
-        String address = Names.nodeAddress(index);
-        Path pki = etc.resolve("kubernetes/pki");
-        Shell.write(pki.resolve("ca.crt"), authorityPem);
-        Credential kubelet = issue(CertificateTemplate.client("system:node:" + name, VALIDITY, "system:nodes")
-                .withUsage(CertificateUsage.SERVER_AUTH)
-                .withDnsNames(name)
-                .withIpAddresses(address));
-        Shell.write(pki.resolve("kubelet.crt"), kubelet.certificatePem());
-        Shell.write(pki.resolve("kubelet.key"), kubelet.keyPem());
-        kubeconfig(etc.resolve("kubernetes/kubelet.conf"), kubelet);
-        kubeconfig(
-                etc.resolve("kubernetes/kube-proxy.conf"),
-                issue(CertificateTemplate.client("system:kube-proxy", VALIDITY)));
-        Shell.write(
-                etc.resolve("kubernetes/kubelet.yaml"),
-                KUBELET.formatted(address, Names.DNS_ADDRESS, Names.namespace(index), sync.toSeconds()));
-        writeMachine(etc, index, name, "node.sh", "search .\n");
+            """.formatted(address, dnsAddress, cgroupRoot, syncSeconds);
     }
 
     /**
@@ -113,11 +96,34 @@ public record NodeFiles(CertificateAuthority authority, String authorityPem, URI
     public static void writeMachine(Path etc, int index, String name, String start, String resolver) {
         Path script = Shell.unpack(NodeFiles.class, start, etc.resolve("under/start.sh"));
         Shell.run("chmod", "644", script.toString());
-        Shell.write(etc.resolve("containerd/config.toml"), CONTAINERD.formatted(Image.PAUSE));
-        Shell.write(etc.resolve("cni/net.d/10-under.conflist"), CNI.formatted(Names.podSubnet(index)));
+        Shell.write(etc.resolve("containerd/config.toml"), containerdConfiguration(Image.PAUSE));
+        Shell.write(etc.resolve("cni/net.d/10-under.conflist"), cniConfiguration(Names.podSubnet(index)));
         Shell.write(etc.resolve("hosts"), "127.0.0.1 localhost\n" + Names.nodeAddress(index) + " " + name + "\n");
         Shell.write(etc.resolve("hostname"), name + "\n");
         Shell.write(etc.resolve("resolv.conf"), resolver);
+    }
+
+    private static String cniConfiguration(String podSubnet) {
+        return """
+            {"cniVersion": "0.4.0", "name": "under", "plugins": [
+              {"type": "bridge", "bridge": "cni0", "isGateway": true, "ipMasq": false, "hairpinMode": true,
+               "ipam": {"type": "host-local", "ranges": [[{"subnet": "%s"}]], "routes": [{"dst": "0.0.0.0/0"}]}},
+              {"type": "portmap", "capabilities": {"portMappings": true}}]}
+            """.formatted(podSubnet);
+    }
+
+    private static String containerdConfiguration(String pauseImage) {
+        return """
+            version = 2
+            disabled_plugins = ["io.containerd.internal.v1.opt", "io.containerd.snapshotter.v1.btrfs"]
+            [plugins."io.containerd.grpc.v1.cri"]
+              sandbox_image = "%s"
+              # Lowering a process's score needs CAP_SYS_RESOURCE, which root lacks on some machines.
+              restrict_oom_score_adj = true
+              [plugins."io.containerd.grpc.v1.cri".cni]
+                bin_dir = "/usr/lib/cni"
+                conf_dir = "/etc/cni/net.d"
+            """.formatted(pauseImage);
     }
 
     private Credential issue(CertificateTemplate template) {

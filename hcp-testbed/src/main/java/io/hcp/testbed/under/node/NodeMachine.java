@@ -148,7 +148,7 @@ public final class NodeMachine {
                 ctr --namespace k8s.io images import %1$s
                 rm %1$s
                 """.formatted(Path.of("/var/lib/import").resolve(archive.getFileName()));
-        String unused = exec(IMPORT_LIMIT, List.of("bash", "-euc", script)).orThrow();
+        var _ = exec(IMPORT_LIMIT, List.of("bash", "-euc", script)).orThrow();
     }
 
     private synchronized long firstProcess() {

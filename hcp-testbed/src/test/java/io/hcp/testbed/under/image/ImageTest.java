@@ -79,7 +79,7 @@ class ImageTest {
 
     private void unpack(Image image) {
         image.archive(directory.resolve("image.tar"));
-        String unused = sh("tar -xf image.tar && rm image.tar");
+        var _ = sh("tar -xf image.tar && rm image.tar");
     }
 
     private String sh(String script) {

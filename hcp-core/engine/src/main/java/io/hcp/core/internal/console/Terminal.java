@@ -34,6 +34,7 @@ public record Terminal(int columns, int rows, boolean colored) {
      * @param environment the environment variables, of which {@code TERM} and {@code NO_COLOR} are used
      * @return empty if the stream does not write to a terminal, or the terminal is dumb
      */
+    @SuppressWarnings("ReferenceEquality") // Only the standard streams themselves can be a terminal.
     public static Optional<Terminal> of(PrintStream out, Map<String, String> environment) {
         String type = environment.getOrDefault("TERM", "dumb");
         if (type.equals("dumb") || (out != System.out && out != System.err)) {

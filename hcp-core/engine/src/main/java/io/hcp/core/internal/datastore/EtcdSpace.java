@@ -102,7 +102,7 @@ public record EtcdSpace(long sizeBytes, long usedBytes, long quotaBytes, boolean
         }
         // Defragment only if the file is close to the quota. If it is not, the quota was raised after the alarm.
         if (found.sizeBytes() > NEARLY * quota.bytes()) {
-            long unused = reclaim(etcd, endpoints);
+            var _ = reclaim(etcd, endpoints);
         }
         return of(etcd, endpoints, quota);
     }

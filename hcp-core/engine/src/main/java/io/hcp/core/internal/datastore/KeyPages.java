@@ -42,7 +42,7 @@ public final class KeyPages {
     }
 
     private static Octets last(KeyPage page) {
-        return page.entries().get(page.entries().size() - 1).key();
+        return page.entries().getLast().key();
     }
 
     public boolean hasNext() {

@@ -25,8 +25,8 @@ public final class KeyRemoval {
     public static void removeAll(EtcdKeys keys, KeyRange range) {
         List<Octets> batch = keys.names(range, BATCH);
         while (!batch.isEmpty()) {
-            Octets last = batch.get(batch.size() - 1);
-            long unused = keys.delete(new KeyRange(range.from(), last.next()));
+            Octets last = batch.getLast();
+            var _ = keys.delete(new KeyRange(range.from(), last.next()));
             batch = keys.names(range.after(last), BATCH);
         }
         long left = keys.count(range);

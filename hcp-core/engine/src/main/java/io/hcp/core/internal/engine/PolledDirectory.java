@@ -127,8 +127,7 @@ record PolledDirectory(EngineBackend backend) implements TenantDirectory {
                 LOG.warn("temporarily cannot watch the tenants of {}: {}", backend, e.toString());
             }
         };
-        var unused =
-                scheduler.scheduleWithFixedDelay(poll, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(poll, INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         return scheduler::shutdownNow;
     }
 

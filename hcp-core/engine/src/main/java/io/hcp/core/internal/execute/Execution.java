@@ -258,7 +258,7 @@ public final class Execution implements Operation {
     public CompletableFuture<Void> completion() {
         // completion.copy() is not used, because it would wrap the failure in a CompletionException.
         CompletableFuture<Void> result = new CompletableFuture<>();
-        CompletableFuture<Boolean> unused = completion.handle(
+        var _ = completion.handle(
                 (none, failure) -> failure == null ? result.complete(null) : result.completeExceptionally(failure));
         return result;
     }

@@ -212,7 +212,7 @@ final class OperationTracker {
     private void endInterruptible() {
         interruptible.remove(Thread.currentThread());
         if (isCancelled()) {
-            boolean unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
     }
 

@@ -65,7 +65,7 @@ public final class KeyCopy {
 
     private void write(List<KeyValue> batch) {
         if (!batch.isEmpty()) {
-            long unused = target.keys().put(List.copyOf(batch));
+            var _ = target.keys().put(List.copyOf(batch));
             batch.clear();
         }
     }

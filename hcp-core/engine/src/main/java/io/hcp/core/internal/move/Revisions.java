@@ -44,6 +44,6 @@ public final class Revisions {
                 StepActivity.show("raising the revision: " + revision + " of " + seen);
             }
         }
-        long unused = target.keys().delete(KeyRange.only(filler));
+        var _ = target.keys().delete(KeyRange.only(filler));
     }
 }

@@ -15,10 +15,10 @@ public final class SameData {
         // No Kubernetes object has the prefix itself as its key.
         KeyRange inLive = KeyRange.only(Octets.utf8(live.space().prefix()));
         KeyRange inOther = KeyRange.only(Octets.utf8(other.space().prefix()));
-        long unused = live.keys().delete(inLive);
-        unused = other.keys().put(List.of(new KeyValue(inOther.from(), Octets.of(), 0)));
+        var _ = live.keys().delete(inLive);
+        var _ = other.keys().put(List.of(new KeyValue(inOther.from(), Octets.of(), 0)));
         boolean appears = live.keys().count(inLive) > 0;
-        unused = other.keys().delete(inOther);
+        var _ = other.keys().delete(inOther);
         return appears;
     }
 }

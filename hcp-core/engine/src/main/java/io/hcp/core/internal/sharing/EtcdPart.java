@@ -46,7 +46,7 @@ record EtcdPart(DataStores stores, DataStore store, String tenantId) implements 
 
     @Override
     public void requireConnectable() {
-        boolean unused = with(etcd -> true);
+        var _ = with(etcd -> true);
     }
 
     @Override
@@ -86,7 +86,7 @@ record EtcdPart(DataStores stores, DataStore store, String tenantId) implements 
         return with(etcd -> {
             if (!isAnothers(etcd)) {
                 new EtcdTenancy(etcd, tenantId).wipe();
-                long unused = etcd.keys().delete(KeyRange.only(owner()));
+                var _ = etcd.keys().delete(KeyRange.only(owner()));
             }
             return "no key, user or role of " + tenantId + " is left";
         });
@@ -94,7 +94,7 @@ record EtcdPart(DataStores stores, DataStore store, String tenantId) implements 
 
     @Override
     public void disown() {
-        long unused = with(etcd -> etcd.keys().delete(KeyRange.only(owner())));
+        var _ = with(etcd -> etcd.keys().delete(KeyRange.only(owner())));
     }
 
     private Octets owner() {
@@ -115,7 +115,7 @@ record EtcdPart(DataStores stores, DataStore store, String tenantId) implements 
 
     @Override
     public void note(String owner) {
-        long unused = with(etcd -> note(etcd, tenantId, owner));
+        var _ = with(etcd -> note(etcd, tenantId, owner));
     }
 
     @CanIgnoreReturnValue

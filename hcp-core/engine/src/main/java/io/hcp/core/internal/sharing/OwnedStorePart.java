@@ -103,7 +103,7 @@ record OwnedStorePart(DataStores stores, OwnerMarkedPart part, String tenant, St
     @Override
     public void adopt() {
         if (part.note().isPresent()) {
-            StoreState unused = observe();
+            var _ = observe();
         }
         part.note(self().toString());
     }
@@ -117,7 +117,7 @@ record OwnedStorePart(DataStores stores, OwnerMarkedPart part, String tenant, St
 
     @Override
     public String admit() {
-        StoreState unused = observe();
+        var _ = observe();
         part.note(self().toString());
         String admitted = part.admit();
         // Write the owner marker again. The tenant's database, which holds the marker, may not have existed before

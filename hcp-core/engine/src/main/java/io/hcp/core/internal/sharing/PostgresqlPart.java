@@ -57,7 +57,7 @@ record PostgresqlPart(DataStores stores, DataStore store, String tenantId) imple
 
     @Override
     public void requireConnectable() {
-        boolean unused = with(server -> true);
+        var _ = with(server -> true);
     }
 
     @Override
@@ -157,7 +157,7 @@ record PostgresqlPart(DataStores stores, DataStore store, String tenantId) imple
 
     @Override
     public void note(String owner) {
-        boolean unused = with(server -> {
+        var _ = with(server -> {
             server.noteOwner(tenantId, owner);
             return true;
         });

@@ -285,7 +285,7 @@ public record SharedStores(DataStores stores, StoreUsers users, Clock clock) imp
             throw new HcpException(
                     ErrorKind.NOT_FOUND, "datastore \"" + name + "\" does not exist", "use one of " + names);
         }
-        boolean unused = stores.changing(name, change -> {
+        var _ = stores.changing(name, change -> {
             List<String> sharing =
                     users.of(name).stream().map(tenant -> tenant.spec().name()).toList();
             if (!sharing.isEmpty()) {

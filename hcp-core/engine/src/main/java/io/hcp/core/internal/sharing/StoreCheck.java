@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -173,7 +172,7 @@ public record StoreCheck(DataStores stores, DataStore store) {
         try (EtcdClient administrator = stores.connect(store)) {
             blockers.addAll(EtcdIsolationCheck.blockers(administrator, endpoints()));
             // Listing the users fails if the administrator lacks the permission to manage users.
-            Set<String> unused = administrator.auth().users();
+            var _ = administrator.auth().users();
         }
         if (!acceptsTenants()) {
             blockers.add(new Obstacle(

@@ -93,7 +93,7 @@ public interface StorePart {
             RequestLimit.require(restoration, tenant, of(stores, tenant));
         }
         of(stores, tenant).filter(part -> !part.space().alone()).ifPresent(part -> {
-            boolean unused = part.keys(keys -> {
+            var _ = part.keys(keys -> {
                 long known = isNew
                         ? restoration.knownRevision(tenant, part.space(), now)
                         : restoration.head().revision();

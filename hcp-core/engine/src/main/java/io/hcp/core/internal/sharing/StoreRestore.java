@@ -81,7 +81,7 @@ record StoreRestore(DataStores stores, StoreUsers users, SnapshotSource snapshot
      * tenants that do not exist are kept without an owner, because they may be created again.
      */
     private void admitTenants(DataStore store, EtcdClient etcd, Set<String> complete, String place) {
-        long unused = etcd.keys().delete(KeyRange.below(EtcdPart.OWNERS));
+        var _ = etcd.keys().delete(KeyRange.below(EtcdPart.OWNERS));
         for (TenantRecord record : users.tenants().get().toList()) {
             TenantControlPlane tenant = record.spec();
             tenant.tenantId().ifPresent(id -> {

@@ -2,7 +2,6 @@ package io.hcp.core.internal.sharing;
 
 import io.hcp.api.error.InvalidSpecException;
 import io.hcp.api.error.Problem;
-import io.hcp.api.model.DataStore;
 import io.hcp.api.model.TenantControlPlane;
 import io.hcp.core.internal.gateway.DataStores;
 import io.hcp.core.internal.spec.TenantRecord;
@@ -34,7 +33,7 @@ public record StoreUsers(Supplier<Stream<TenantRecord>> tenants) {
      */
     public void requireRoom(DataStores stores, TenantControlPlane desired) {
         desired.dataStore().name().ifPresent(store -> {
-            DataStore unused = StorePart.require(stores, store);
+            var _ = StorePart.require(stores, store);
             of(store).stream()
                     .map(TenantRecord::spec)
                     .filter(other -> !other.name().equals(desired.name()))

@@ -51,7 +51,7 @@ public final class AgeEncryption {
 
     /** Throws {@link InvalidSpecException} unless the text is a valid recipient. */
     public static void requireRecipient(String recipient) {
-        String unused = encryptText("", recipient);
+        var _ = encryptText("", recipient);
     }
 
     /** Encrypts a short text, and returns the result in Base64. */

@@ -109,7 +109,7 @@ public final class DatabaseCopy {
         Source source = source(etcd, endpoints, written);
         DataStoreSnapshot about = new DataStoreSnapshot(name, source.status().version(), now, written);
         try (ZipOutputStream archive = begin(about, DATABASE, recipient, target)) {
-            long unused = etcd.cluster().snapshot(source.endpoint(), archive);
+            var _ = etcd.cluster().snapshot(source.endpoint(), archive);
         }
         return about;
     }
@@ -231,7 +231,7 @@ public final class DatabaseCopy {
             content.read(requireEntry(archive, List.of(DATABASE, KEYS)), archive);
             archive.closeEntry();
             // Read the ZIP central directory too, to verify that the stream is not truncated.
-            long unused = plain.transferTo(OutputStream.nullOutputStream());
+            var _ = plain.transferTo(OutputStream.nullOutputStream());
             return about;
         } catch (IOException | InvalidSpecException e) {
             throw Unreadable.damaged(source.name(), e);

@@ -90,7 +90,7 @@ public final class KeyImport {
      * everything again.
      */
     public void end() {
-        long unused = keys.delete(KeyRange.only(mark));
+        var _ = keys.delete(KeyRange.only(mark));
     }
 
     /** Returns the last imported key, if an import of this snapshot has already written a batch. */
@@ -108,7 +108,7 @@ public final class KeyImport {
      */
     private Octets begin(Runnable emptied) {
         Octets nothing = Octets.of();
-        long unused = keys.put(List.of(mark(nothing)));
+        var _ = keys.put(List.of(mark(nothing)));
         KeyRemoval.removeAll(keys, objects);
         emptied.run();
         return nothing;
@@ -116,10 +116,10 @@ public final class KeyImport {
 
     private void put(List<KeyValue> batch) {
         if (!batch.isEmpty()) {
-            byte[] last = batch.get(batch.size() - 1).key().toByteArray();
+            byte[] last = batch.getLast().key().toByteArray();
             List<KeyValue> all = new ArrayList<>(batch);
             all.add(mark(Octets.of(Arrays.copyOfRange(last, prefix.length, last.length))));
-            long unused = keys.put(all);
+            var _ = keys.put(all);
         }
     }
 

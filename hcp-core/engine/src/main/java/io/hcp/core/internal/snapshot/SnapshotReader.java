@@ -164,7 +164,7 @@ public final class SnapshotReader implements AutoCloseable {
         if (expected != keys) {
             throw new IOException("the archive contains " + keys + " etcd keys, but declares " + expected);
         }
-        long unused = plain.transferTo(OutputStream.nullOutputStream());
+        var _ = plain.transferTo(OutputStream.nullOutputStream());
     }
 
     /**

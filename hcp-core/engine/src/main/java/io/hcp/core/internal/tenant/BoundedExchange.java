@@ -55,6 +55,11 @@ public final class BoundedExchange {
     public static String readLocally(int port, String path, Duration limit) throws IOException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
                 .build();
-        return send(HttpClient.newHttpClient(), request, limit).body();
+        HttpClient client = HttpClient.newHttpClient();
+        try {
+            return send(client, request, limit).body();
+        } finally {
+            client.shutdownNow(); // Unlike close(), this does not wait for a server that has stopped responding.
+        }
     }
 }

@@ -26,7 +26,7 @@ final class MetricsAnswer {
             // The request timeout covers only the headers. Closing the body at the deadline unblocks the reader.
             CompletableFuture<Void> whole =
                     new CompletableFuture<Void>().orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS);
-            var unused = whole.whenComplete((end, late) -> close(body));
+            var _ = whole.whenComplete((end, late) -> close(body));
             try {
                 return read(unpacked(response, body));
             } finally {

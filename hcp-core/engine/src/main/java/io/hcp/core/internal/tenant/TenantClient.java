@@ -150,7 +150,13 @@ public final class TenantClient {
         HttpClient client = master
                 ? session(Authority.CLUSTER).client()
                 : connect(pki.get(), Authority.CLUSTER, CertificateTemplate.client(ENGINE, ONE_TIME_VALIDITY, MASTERS));
-        objects.forEach(object -> write(client, apiServer, object));
+        try {
+            objects.forEach(object -> write(client, apiServer, object));
+        } finally {
+            if (!master) {
+                client.shutdownNow();
+            }
+        }
     }
 
     private static void write(HttpClient client, URI apiServer, TenantObject object) {

@@ -12,7 +12,7 @@ public final class DaemonThreads {
         ThreadFactory numbered = Executors.defaultThreadFactory();
         return task -> {
             Thread thread = numbered.newThread(task);
-            thread.setName(prefix + thread.getId());
+            thread.setName(prefix + thread.threadId());
             thread.setDaemon(true);
             return thread;
         };

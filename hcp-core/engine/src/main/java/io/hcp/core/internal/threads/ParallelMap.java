@@ -35,7 +35,7 @@ public final class ParallelMap {
                 }
                 CompletableFuture<R> result = CompletableFuture.supplyAsync(() -> work.apply(item), executor);
                 results.add(result);
-                var unused = result.whenComplete((value, failure) -> free.release());
+                var _ = result.whenComplete((value, failure) -> free.release());
             }
             CompletableFuture.allOf(results.toArray(CompletableFuture[]::new)).get();
         } catch (InterruptedException e) {

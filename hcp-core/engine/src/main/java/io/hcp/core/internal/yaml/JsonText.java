@@ -26,14 +26,11 @@ public final class JsonText {
     }
 
     private void value(@Nullable Object tree, String line) {
-        if (tree instanceof Map<?, ?> map) {
-            enclosed('{', map.entrySet().iterator(), '}', line);
-        } else if (tree instanceof List<?> list) {
-            enclosed('[', list.iterator(), ']', line);
-        } else if (tree instanceof String string) {
-            quoted(string);
-        } else {
-            text.append(tree);
+        switch (tree) {
+            case Map<?, ?> map -> enclosed('{', map.entrySet().iterator(), '}', line);
+            case List<?> list -> enclosed('[', list.iterator(), ']', line);
+            case String string -> quoted(string);
+            case null, default -> text.append(tree);
         }
     }
 

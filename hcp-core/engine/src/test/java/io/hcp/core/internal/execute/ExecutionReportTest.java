@@ -99,7 +99,7 @@ class ExecutionReportTest extends ExecutionFixture {
 
     @Test
     void journal_stepBegins_isWrittenBefore() {
-        StepExecutor stepExecutor = (work, planned) -> line(journaled.get(journaled.size() - 1));
+        StepExecutor stepExecutor = (work, planned) -> line(journaled.getLast());
 
         Execution execution =
                 execution(plan(step("a")), stepExecutor, Recovery.NONE).start().await(LONG);
@@ -118,7 +118,7 @@ class ExecutionReportTest extends ExecutionFixture {
             }
         };
         Execution execution = execution();
-        var unused = execution.completion().thenRun(() -> order.add("completion"));
+        var _ = execution.completion().thenRun(() -> order.add("completion"));
 
         execution.start().await(LONG);
 

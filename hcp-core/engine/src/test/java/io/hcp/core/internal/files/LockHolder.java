@@ -13,7 +13,7 @@ final class LockHolder {
         try (ProcessLock lock = ProcessLock.tryAcquire(Path.of(args[0])).orElseThrow()) {
             System.out.write("held\n".getBytes(StandardCharsets.UTF_8));
             System.out.flush();
-            int unused = System.in.read();
+            var _ = System.in.read();
         }
     }
 }

@@ -288,7 +288,7 @@ class MaintainerTest {
         }
         List<Instant> renewed = new ArrayList<>();
         during = () -> {
-            String tenant = looked.get(looked.size() - 1);
+            String tenant = looked.getLast();
             if (!place.instant().isBefore(place.renewals.get(tenant))) {
                 place.renewals.put(tenant, Instant.MAX);
                 renewed.add(place.instant());
@@ -390,7 +390,7 @@ class MaintainerTest {
         List<String> order = new ArrayList<>();
         place.waiting.addAll(Set.of("a", "b"));
         during = () -> {
-            String own = looked.get(looked.size() - 1);
+            String own = looked.getLast();
             if (place.waiting.contains(own)) {
                 pass(Duration.ofMinutes(10)); // the reconcile waits this long
             }

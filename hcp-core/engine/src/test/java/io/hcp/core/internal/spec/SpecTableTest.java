@@ -85,7 +85,7 @@ class SpecTableTest {
         }
     }
 
-    private record Row(Group group, String fragment, List<String> expected) {
+    record Row(Group group, String fragment, List<String> expected) {
         static Row parse(String line) {
             String[] sides = line.split(" => ", 2);
             Group group = Group.valueOf(sides[0].substring(0, sides[0].indexOf(' ')));

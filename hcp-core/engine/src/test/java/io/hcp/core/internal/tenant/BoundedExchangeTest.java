@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +65,26 @@ class BoundedExchangeTest {
     @Test
     void read_answer_isWhole() throws IOException {
         assertThat(read("/", LONG)).isEqualTo("begin");
+    }
+
+    @Test
+    void read_serverKeepsTheConnectionAlive_closesIt() throws Exception {
+        try (var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<String> body = threads.submit(() -> BoundedExchange.readLocally(listener.getLocalPort(), "/", LONG));
+            try (Socket connection = listener.accept()) {
+                var request =
+                        new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+                assertThat(request.lines().takeWhile(line -> !line.isEmpty())).contains("GET / HTTP/1.1");
+                connection
+                        .getOutputStream()
+                        .write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok".getBytes(StandardCharsets.UTF_8));
+
+                assertThat(body.get()).isEqualTo("ok");
+                connection.setSoTimeout(10_000); // An open client would drop its idle connection after 30 seconds.
+                assertThat(request.read()).isEqualTo(-1);
+            }
+        }
     }
 
     @Test

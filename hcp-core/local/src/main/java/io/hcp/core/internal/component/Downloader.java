@@ -87,7 +87,7 @@ final class Downloader {
     void file(URI uri, Path part, Listener listener) throws DownloadFailure, IOException, InterruptedException {
         PartWriter[] last = {new PartWriter()};
         try {
-            Object unused = retrying(() -> {
+            var _ = retrying(() -> {
                 last[0] = new PartWriter();
                 return attempt(uri, part, last[0], listener);
             });

@@ -9,6 +9,6 @@ final class InterruptibleWait {
     private InterruptibleWait() {}
 
     static void of(Duration duration) throws InterruptedException {
-        boolean unused = new CountDownLatch(1).await(duration.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = new CountDownLatch(1).await(duration.toNanos(), TimeUnit.NANOSECONDS);
     }
 }

@@ -79,8 +79,8 @@ final class LocalCertificates implements Certificates {
 
     @Override
     public void requireProvided(TenantControlPlane spec) {
-        Map<Authority, ProvidedAuthority> unused = provided(spec);
-        Optional<DataStoreAuthority> unusedLent = lent(spec);
+        var _ = provided(spec);
+        var _ = lent(spec);
     }
 
     @Override

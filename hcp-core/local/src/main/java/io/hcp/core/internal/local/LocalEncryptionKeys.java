@@ -50,7 +50,7 @@ record LocalEncryptionKeys(String tenant, TenantLayout layout) implements Encryp
         Path file = layout.encryptionKey(name);
         if (Files.exists(file)) {
             // Reading throws if the key file is damaged. The file is never overwritten, because it may be repairable.
-            String unused = read(name);
+            var _ = read(name);
             return;
         }
         byte[] key = new byte[BYTES];

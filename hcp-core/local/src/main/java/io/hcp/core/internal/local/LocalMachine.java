@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +100,7 @@ public final class LocalMachine implements Machine {
     }
 
     private void repeatForStores(Duration period, Consumer<LocalManagedEtcd> work) {
-        ScheduledFuture<?> unused = ticker.scheduleWithFixedDelay(
+        var _ = ticker.scheduleWithFixedDelay(
                 () -> dataStores.etcds().forEach(dataStores, executor, work),
                 period.toMillis(),
                 period.toMillis(),
@@ -126,8 +125,7 @@ public final class LocalMachine implements Machine {
                         e);
             }
         });
-        ScheduledFuture<?> unused =
-                ticker.scheduleWithFixedDelay(round, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = ticker.scheduleWithFixedDelay(round, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private synchronized List<HeldTenant> heldTenants() {

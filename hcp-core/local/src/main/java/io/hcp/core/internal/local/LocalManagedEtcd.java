@@ -235,7 +235,7 @@ record LocalManagedEtcd(
     }
 
     private Optional<RunningProcess> replace(ComponentBlueprint etcd) {
-        Path unused = programs.file(etcd); // A download may fail, so it comes before the stop.
+        var _ = programs.file(etcd); // A download may fail, so it comes before the stop.
         stop();
         return new ProcessLauncher(layout(), programs, marks, UnaryOperator.identity()).launch(etcd);
     }
@@ -298,7 +298,7 @@ record LocalManagedEtcd(
     }
 
     private void locked(Runnable work) {
-        boolean unused = LocalPortSpace.alone(data.tenantLock(store.name() + ".datastore"), () -> {
+        var _ = LocalPortSpace.alone(data.tenantLock(store.name() + ".datastore"), () -> {
             work.run();
             return true;
         });

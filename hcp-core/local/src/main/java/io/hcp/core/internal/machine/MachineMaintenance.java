@@ -75,7 +75,7 @@ final class MachineMaintenance implements MaintainedBackend, AutoCloseable {
     @Override
     public void later(Duration delay, Runnable work) {
         try {
-            var unused = scheduler.schedule(work, Time.nanos(delay), TimeUnit.NANOSECONDS);
+            var _ = scheduler.schedule(work, Time.nanos(delay), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) { // The scheduler has been shut down.
             LOG.debug("task not scheduled: the backend is closed");
         }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
 import io.hcp.api.etcd.EtcdAddress;
-import io.hcp.api.etcd.EtcdClient;
 import io.hcp.api.etcd.EtcdConnector;
 import io.hcp.api.model.DataStore;
 import io.hcp.core.fixture.Tenants;
@@ -55,7 +54,7 @@ class LocalDataStoresTest {
     }
 
     private static void write(LocalDataStores stores) {
-        boolean unused = stores.changing("shared", own -> {
+        var _ = stores.changing("shared", own -> {
             own.write(SHARED);
             return true;
         });
@@ -77,7 +76,7 @@ class LocalDataStoresTest {
         assertThat(directory.resolve("datastores/shared.yaml")).content().contains("kind: DataStore");
         assertThat(stores.names()).containsExactly("shared");
         assertThat(stores.find("shared")).contains(SHARED);
-        boolean unused = stores.changing("shared", own -> {
+        var _ = stores.changing("shared", own -> {
             own.remove();
             return true;
         });
@@ -136,7 +135,7 @@ class LocalDataStoresTest {
         provide("tenants");
 
         assertThatExceptionOfType(HcpException.class).isThrownBy(() -> {
-            EtcdClient unused = stores().connect(SHARED, TENANT_ID);
+            var _ = stores().connect(SHARED, TENANT_ID);
         });
 
         EtcdAddress address = asked.get(0);

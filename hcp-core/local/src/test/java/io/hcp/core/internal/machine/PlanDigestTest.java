@@ -26,7 +26,7 @@ class PlanDigestTest {
     private static final TenantControlPlane PLAIN = Tenants.plain("1.36.3");
     private static final TenantControlPlane DESIRED = PLAIN.withNetworkProfile(n -> n.port(6443));
 
-    private record Fact(String name, Consumer<TenantModel> move) {
+    record Fact(String name, Consumer<TenantModel> move) {
         static Fact recorded(String name, UnaryOperator<TenantRecord> move) {
             return new Fact(name, model -> model.record = model.record.map(move));
         }

@@ -40,7 +40,7 @@ class PlanGoldenTest {
             .username(u -> u.claim("sub").prefix("oidc:"))
             .build();
 
-    private record Pair(String name, TenantControlPlane before, TenantControlPlane after) {
+    record Pair(String name, TenantControlPlane before, TenantControlPlane after) {
         static Pair of(String name, TenantControlPlane before, UnaryOperator<TenantControlPlane> change) {
             return new Pair(name, before, change.apply(before));
         }
@@ -51,7 +51,7 @@ class PlanGoldenTest {
         }
     }
 
-    private record Situation(String name, Plan plan) {
+    record Situation(String name, Plan plan) {
         @Override
         public String toString() {
             return name;

@@ -44,10 +44,8 @@ public final class CollectionCodecs {
                 return element instanceof ObjectCodec ? element.paths(path + "[]") : Stream.of(path);
             }
 
-            /**
-             * Visits each element of a list of objects separately. A list of scalars is passed to the visitor as a
-             * whole, because such a list is short and easier to read as one value.
-             */
+            // Visits each element of a list of objects separately. A list of scalars is passed to the visitor as a
+            // whole, because such a list is short and easier to read as one value.
             @Override
             public void visit(Object tree, String path, BiConsumer<String, Object> visitor) {
                 if (element instanceof ObjectCodec) {

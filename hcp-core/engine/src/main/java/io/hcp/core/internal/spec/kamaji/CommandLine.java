@@ -64,7 +64,7 @@ final class CommandLine {
                         "Kamaji passes only the last value of this flag to the component, so the others are left out.",
                         "Check that it is the one you need.");
             }
-            return List.of(values.get(values.size() - 1));
+            return List.of(values.getLast());
         });
     }
 
@@ -115,7 +115,7 @@ final class CommandLine {
         Map<String, Object> single = new LinkedHashMap<>();
         flags.forEach((flag, values) -> {
             boolean joined = values.size() > 1 && isList.test(flag);
-            single.put(flag, joined ? String.join(",", values) : values.get(values.size() - 1));
+            single.put(flag, joined ? String.join(",", values) : values.getLast());
             if (!joined && Set.copyOf(values).size() > 1) {
                 translation.note(
                         path(flag),

@@ -94,7 +94,7 @@ final class KubeletMapping {
             return false;
         }
         List<Object> longer = Stream.concat(items.stream(), Stream.of(value)).toList();
-        group(names.subList(0, names.size() - 1)).orElseThrow().put(names.get(names.size() - 1), longer);
+        group(names.subList(0, names.size() - 1)).orElseThrow().put(names.getLast(), longer);
         return true;
     }
 

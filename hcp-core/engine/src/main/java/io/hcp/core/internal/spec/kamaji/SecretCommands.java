@@ -9,13 +9,12 @@ import java.util.stream.Collectors;
  * argument.
  */
 final class SecretCommands {
-    private static final String CREATE = "kubectl create secret generic %s -n \"${NAMESPACE:?}\"";
 
     private SecretCommands() {}
 
     /** Returns the command that creates a Secret. {@code entries} maps each key to a command that prints its value. */
     static String create(String secret, Map<String, String> entries) {
-        return CREATE.formatted(secret)
+        return "kubectl create secret generic %s -n \"${NAMESPACE:?}\"".formatted(secret)
                 + new TreeMap<>(entries)
                         .entrySet().stream()
                                 .map(entry -> " \\\n  --from-file=%s=<(%s)".formatted(entry.getKey(), entry.getValue()))

@@ -56,7 +56,7 @@ public final class LifecycleRules {
      */
     public static void recipient(String recipient, String path, Problems problems) {
         try {
-            var unused = X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(recipient);
+            var _ = X25519RecipientStanzaWriterFactory.newRecipientStanzaWriter(recipient);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             problems.add("RecipientInvalid", path, recipient, recipientRemedy(recipient));
         }

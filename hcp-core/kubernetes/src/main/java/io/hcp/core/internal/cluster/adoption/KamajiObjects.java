@@ -146,7 +146,7 @@ public record KamajiObjects(ClusterObjects objects, Time time, String name) {
     private void addAuthority(Map<String, Octets> files, Authority authority, ClusterObject secret, String stem) {
         String certificate = entry(secret, stem + ".crt");
         String key = entry(secret, stem + ".key");
-        ProvidedAuthority unused = ProvidedAuthority.parse(secret.id(), certificate, key, time.clock());
+        var _ = ProvidedAuthority.parse(secret.id(), certificate, key, time.clock());
         files.put("pki/" + authority.path() + ".crt", Octets.utf8(certificate));
         files.put("pki/" + authority.path() + ".key", Octets.utf8(key));
     }

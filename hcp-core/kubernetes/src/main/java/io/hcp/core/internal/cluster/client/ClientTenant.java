@@ -152,7 +152,7 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
     }
 
     private CredentialClient credentialClient() {
-        ClusterObject unused = require();
+        var _ = require();
         return new CredentialClient(client, name, uid);
     }
 
@@ -221,7 +221,7 @@ record ClientTenant(NamespaceClient client, String name, String uid) implements 
     }
 
     private SubmittedOperation submit(Kind kind, String purpose, Map<String, Object> spec) {
-        ClusterObject unused = requireAlive(require());
+        var _ = requireAlive(require());
         return new ClientOperation(client, client.submit(kind, name, purpose, spec));
     }
 

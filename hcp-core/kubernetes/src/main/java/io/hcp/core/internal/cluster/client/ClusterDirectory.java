@@ -51,7 +51,7 @@ public record ClusterDirectory(UnderCluster cluster) implements TenantDirectory 
     @Override
     public Runnable follow(Observer observer) {
         // An informer retries for ever, so find a missing permission or CRD first.
-        var unused = cluster.objects().listMetadata(Kind.TENANT, Map.of());
+        var _ = cluster.objects().listMetadata(Kind.TENANT, Map.of());
         UnderCluster.Following following = cluster.follow(Set.of(Kind.TENANT), new Watcher() {
             @Override
             public void seen(ClusterObject object) {

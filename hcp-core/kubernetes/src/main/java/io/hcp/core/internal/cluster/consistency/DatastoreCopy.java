@@ -35,7 +35,7 @@ public record DatastoreCopy(TenantKeys data) {
     /** Stores the record, unless the tenant has no data. The record must not make lost data look as if it existed. */
     void write(DataRecord record) {
         if (!data.keys().names(KeyRange.below(data.space().prefix()), 1).isEmpty()) {
-            long unused = data.keys().put(List.of(new KeyValue(key(), Octets.utf8(record.text()), 0)));
+            var _ = data.keys().put(List.of(new KeyValue(key(), Octets.utf8(record.text()), 0)));
         }
     }
 

@@ -84,7 +84,7 @@ public final class CredentialReconciler implements Watcher, AutoCloseable {
             return;
         }
         try {
-            var unused = cluster.objects().listMetadata(Kind.KUBECONFIG, Map.of());
+            var _ = cluster.objects().listMetadata(Kind.KUBECONFIG, Map.of());
         } catch (HcpException e) {
             LOG.debug("cannot read credential requests: {}", e.getMessage());
             cluster.later(e.retryable() ? TICK : UNTIL_INSTALLED, this::start);

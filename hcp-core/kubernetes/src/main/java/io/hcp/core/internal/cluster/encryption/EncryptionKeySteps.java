@@ -32,8 +32,7 @@ public record EncryptionKeySteps(
                     EncryptionState next = change(
                             context,
                             keys -> keys.with(context.spec().kubernetes().encryptionAtRest()));
-                    return "key " + next.keys().get(next.keys().size() - 1) + " for "
-                            + String.join(", ", next.resources());
+                    return "key " + next.keys().getLast() + " for " + String.join(", ", next.resources());
                 })
                 .losing(Irreversible.ENCRYPTION);
     }

@@ -108,7 +108,7 @@ public record EndpointSteps(
                 .withNetworkProfile(network -> network.port(port))
                 .withAddons(others -> others.konnectivityPort(tunnel))));
         for (Target target : services(context)) {
-            var unused = balancer.await(
+            var _ = balancer.await(
                     apply(context, target).object(),
                     target.network(context.spec()),
                     context.record().renderRevision());

@@ -97,7 +97,7 @@ public final class FabricCluster implements UnderCluster {
         this.leases = new FabricLeases(rest, namespace, this::later, time);
         this.pods = new FabricPods(client, namespace, time.clock());
         long idle = ConnectionCache.IDLE.toMillis();
-        var unused = scheduler.scheduleWithFixedDelay(() -> begin(pods::closeIdle), idle, idle, TimeUnit.MILLISECONDS);
+        var _ = scheduler.scheduleWithFixedDelay(() -> begin(pods::closeIdle), idle, idle, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -158,7 +158,7 @@ public final class FabricCluster implements UnderCluster {
     /** Whether a kind may be listed. Its CRD may be missing, and roles that an earlier version installed do not allow it. */
     private boolean mayList(Kind kind) {
         try {
-            var unused = objects.listMetadata(kind, Map.of());
+            var _ = objects.listMetadata(kind, Map.of());
             return true;
         } catch (HcpException e) {
             if (e.kind() != ErrorKind.BLOCKED) {
@@ -192,9 +192,9 @@ public final class FabricCluster implements UnderCluster {
 
     @Override
     public Runnable preempt(Preemption preemption) {
-        var unused = leases.process().preempt(preemption, true);
+        var _ = leases.process().preempt(preemption, true);
         return () -> {
-            var unusedToo = leases.process().preempt(preemption, false);
+            var _ = leases.process().preempt(preemption, false);
         };
     }
 
@@ -216,7 +216,7 @@ public final class FabricCluster implements UnderCluster {
     @Override
     public void later(Duration delay, Runnable work) {
         if (!scheduler.isShutdown()) {
-            var unused = scheduler.schedule(() -> begin(work), Time.nanos(delay), TimeUnit.NANOSECONDS);
+            var _ = scheduler.schedule(() -> begin(work), Time.nanos(delay), TimeUnit.NANOSECONDS);
         }
     }
 

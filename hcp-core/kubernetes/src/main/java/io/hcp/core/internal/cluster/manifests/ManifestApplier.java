@@ -133,7 +133,7 @@ public final class ManifestApplier {
     private void apply(ManifestSet set, Manifest manifest) {
         requireWithin(LONGEST_APPLY);
         StepActivity.show(manifest + " of " + set);
-        boolean unused = time.until(
+        var _ = time.until(
                 time.left(crdsServedBy), () -> discovery.path(manifest).isPresent());
         String path = discovery
                 .path(manifest)

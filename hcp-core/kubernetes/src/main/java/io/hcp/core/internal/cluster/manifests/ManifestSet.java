@@ -56,7 +56,7 @@ public record ManifestSet(ManifestSource source) {
      *     manifests
      */
     public void require(ClusterObjects objects) {
-        var unused = read(objects);
+        var _ = read(objects);
     }
 
     /**

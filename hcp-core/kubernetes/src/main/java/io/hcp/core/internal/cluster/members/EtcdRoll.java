@@ -83,7 +83,7 @@ public record EtcdRoll(
      * Each election can make writes fail.
      */
     private PodView next(List<PodView> stale) {
-        PodView last = stale.get(stale.size() - 1);
+        PodView last = stale.getLast();
         return stale.size() > 1 && isLeader(last) ? stale.get(stale.size() - 2) : last;
     }
 
@@ -101,7 +101,7 @@ public record EtcdRoll(
      * begun to close its connections, and writes that other members forward to it meanwhile time out.
      */
     private void handOver(Lease lease, PodView member) {
-        boolean unused = unlessFailing(
+        var _ = unlessFailing(
                 "move the leadership away from " + member.name(),
                 () -> connections.holding(lease).query(List.of(member), (etcd, endpoints) -> {
                     EtcdSpace.handOver(

@@ -157,7 +157,7 @@ public record MemberJoin(
             context.apply(joining);
         }
         MemberConnections held = connections.holding(context.lease());
-        long unused = waits.retry(
+        var _ = waits.retry(
                 context.lease(),
                 member,
                 MemberWait.COPY_LIMIT,

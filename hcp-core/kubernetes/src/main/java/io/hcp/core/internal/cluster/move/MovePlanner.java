@@ -45,7 +45,7 @@ public record MovePlanner(CopySteps copies, MoveSteps steps, FailureSteps failur
         if (observed.pending().isEmpty() && observed.failed().isPresent()) {
             plan.add(failures.forget(), "the spec no longer asks for it");
         }
-        return blockers;
+        return List.copyOf(blockers);
     }
 
     private static boolean hasWork(ClusterPlanBuilder plan) {

@@ -167,7 +167,7 @@ record RequestedRestore(UnderCluster cluster, Time time, RequestHandler requestH
         String name = request.asked("restore", "snapshot").orElse("");
         String secret = request.asked("restore", "identity", "secretName").orElse("");
         // Check the snapshot first. If it is still being taken, this gives a clearer error than its held Lease.
-        ClusterObject unused = completedSnapshot(name);
+        var _ = completedSnapshot(name);
         Lease kept = cluster.acquire(Request.lease(Kind.SNAPSHOT, name));
         try {
             String identity = secrets.entries(secret).apply("identity").strip();
@@ -209,7 +209,7 @@ record RequestedRestore(UnderCluster cluster, Time time, RequestHandler requestH
                 work.cancel();
             }
         }
-        Operation unused = work.await(LONGEST);
+        var _ = work.await(LONGEST);
     }
 
     private boolean note(Request request, Function<Request, ClusterObject> change) {

@@ -17,6 +17,7 @@ import io.hcp.core.internal.gateway.Lease;
 import io.hcp.core.internal.gateway.SnapshotShelf.Written;
 import io.hcp.core.internal.maintain.RequestHandler;
 import io.hcp.core.internal.time.Time;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -68,13 +69,12 @@ record RequestedWork(
             if (!isSnapshot && request.dataStore().isEmpty()) {
                 requireNew(request, outcome);
             }
-            boolean unused = note(request, Request::running);
+            var _ = note(request, Request::running);
             Map<String, Object> facts =
                     isSnapshot ? snapshot(request) : restore().execute(request, begun);
-            unused = note(request, found -> found.done(facts));
+            var _ = note(request, found -> found.done(facts));
         } catch (HcpException e) {
-            boolean unused =
-                    note(request, found -> found.failed(String.valueOf(e.getMessage()), e.retryable() && !last));
+            var _ = note(request, found -> found.failed(String.valueOf(e.getMessage()), e.retryable() && !last));
         }
         return false;
     }
@@ -176,6 +176,6 @@ record RequestedWork(
         facts.put("version", taken.kubernetesVersion().toString());
         facts.put("objects", taken.keys());
         facts.put("bytes", taken.bytes());
-        return facts;
+        return Collections.unmodifiableMap(facts);
     }
 }

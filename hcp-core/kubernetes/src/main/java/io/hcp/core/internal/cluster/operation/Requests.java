@@ -140,7 +140,7 @@ public final class Requests implements Watcher, AutoCloseable {
             return;
         }
         try {
-            var unused = cluster.objects().listMetadata(Kind.OPERATION, Map.of());
+            var _ = cluster.objects().listMetadata(Kind.OPERATION, Map.of());
             follow(Set.of(Kind.SNAPSHOT, Kind.OPERATION, Kind.SNAPSHOT_SCHEDULE));
         } catch (HcpException e) {
             LOG.debug("TenantOperations cannot be read: {}", e.getMessage());

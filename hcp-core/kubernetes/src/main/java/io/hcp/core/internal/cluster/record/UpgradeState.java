@@ -199,7 +199,7 @@ public record UpgradeState(
 
     /** Returns the version that is rolled out last. The upgrade must be in progress. */
     public KubernetesVersion target() {
-        return remaining.get(remaining.size() - 1);
+        return remaining.getLast();
     }
 
     /** Returns a copy that starts again along this path. Its releases no longer count as failed. */

@@ -42,11 +42,11 @@ public record DesiredObjects(
 
     /** Returns the StatefulSet of etcd; empty if the tenant shares a datastore. */
     public Optional<ClusterObject> statefulSet() {
-        return datastore.isEmpty() ? Optional.empty() : Optional.of(datastore.get(datastore.size() - 1));
+        return datastore.isEmpty() ? Optional.empty() : Optional.of(datastore.getLast());
     }
 
     public ClusterObject deployment() {
-        return controlPlane.get(controlPlane.size() - 1);
+        return controlPlane.getLast();
     }
 
     /** Returns a copy with another Deployment. */

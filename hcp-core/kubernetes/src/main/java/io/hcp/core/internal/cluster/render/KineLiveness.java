@@ -17,18 +17,6 @@ import io.hcp.core.internal.blueprint.HealthCheck;
  */
 final class KineLiveness {
 
-    private static final String SCRIPT = """
-            metrics=$(wget -Y off -qO- http://127.0.0.1:%d%s) || exit 1
-            polls=$(echo "$metrics" | grep '^kine_sql_total.*"AfterAllOldVal"')
-            succeeded=$(echo "$metrics" | grep '^kine_sql_total{error_code=""')
-            cd /dev/shm
-            [ -n "$polls" ] && [ "$polls" = "$(cat kine.polls)" ] && [ "$succeeded" != "$(cat kine.succeeded)" ]
-            stalled=$?
-            echo "$polls" >kine.polls
-            echo "$succeeded" >kine.succeeded
-            [ $stalled != 0 ] || { echo "kine has stopped polling the database, so watches get no events"; exit 1; }
-            """;
-
     private static final int PERIOD_SECONDS = 10;
     private static final int FAILURES = 2;
     private static final long ENDING_SECONDS = 2;
@@ -38,12 +26,26 @@ final class KineLiveness {
     static Probe probe(HealthCheck metrics) {
         return new ProbeBuilder()
                 .withNewExec()
-                .withCommand("sh", "-c", SCRIPT.formatted(metrics.port(), metrics.started()))
+                .withCommand("sh", "-c", script(metrics.port(), metrics.started()))
                 .endExec()
                 .withPeriodSeconds(PERIOD_SECONDS)
                 .withTimeoutSeconds(PERIOD_SECONDS)
                 .withFailureThreshold(FAILURES)
                 .withTerminationGracePeriodSeconds(ENDING_SECONDS)
                 .build();
+    }
+
+    private static String script(int metricsPort, String metricsPath) {
+        return """
+            metrics=$(wget -Y off -qO- http://127.0.0.1:%d%s) || exit 1
+            polls=$(echo "$metrics" | grep '^kine_sql_total.*"AfterAllOldVal"')
+            succeeded=$(echo "$metrics" | grep '^kine_sql_total{error_code=""')
+            cd /dev/shm
+            [ -n "$polls" ] && [ "$polls" = "$(cat kine.polls)" ] && [ "$succeeded" != "$(cat kine.succeeded)" ]
+            stalled=$?
+            echo "$polls" >kine.polls
+            echo "$succeeded" >kine.succeeded
+            [ $stalled != 0 ] || { echo "kine has stopped polling the database, so watches get no events"; exit 1; }
+            """.formatted(metricsPort, metricsPath);
     }
 }

@@ -57,7 +57,7 @@ final class RequestedAddress {
 
     private static boolean isAddress(String text) {
         try {
-            IpAddress unused = IpAddress.parse(text);
+            var _ = IpAddress.parse(text);
             return true;
         } catch (InvalidSpecException e) {
             return false;

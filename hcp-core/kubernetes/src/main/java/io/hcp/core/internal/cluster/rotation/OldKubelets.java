@@ -44,7 +44,7 @@ final class OldKubelets {
         if (!pods.isEmpty()) {
             StepActivity.show("waiting for the pods on node " + node + " to be ready again");
             time.pause(REPORT_DELAY);
-            boolean unused = Poller.every(time, Duration.ofSeconds(2))
+            var _ = Poller.every(time, Duration.ofSeconds(2))
                     .atMost(LIMIT)
                     .until(() -> Collections.disjoint(
                             pods, select(api, podsOn(node), pod -> !NodeUpdates.hasCondition(pod, "Ready"), "uid")));

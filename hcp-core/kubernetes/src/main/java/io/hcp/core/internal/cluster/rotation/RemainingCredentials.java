@@ -57,6 +57,6 @@ final class RemainingCredentials {
                 .name()
                 .ifPresent(store -> left.add("the tenant's login to datastore \"" + store
                         + "\" and that datastore's own credentials (replace its signer and administrator)"));
-        return left;
+        return List.copyOf(left);
     }
 }

@@ -38,8 +38,7 @@ public record TrustCheck(Pods pods, TenantPki pki, Instant now) {
                 pki.generations(Authority.CLUSTER).all();
         for (Generation<CertificateAuthority> one : all) {
             boolean withdrawn = one.stage() == Stage.WITHDRAWN;
-            boolean matters =
-                    !withdrawn || one.number() > all.get(all.size() - 1).number() - GENERATIONS;
+            boolean matters = !withdrawn || one.number() > all.getLast().number() - GENERATIONS;
             if (matters
                     && one.value().certificate().getNotAfter().toInstant().isAfter(now)
                     && !answers(pod, one.number(), withdrawn)) {

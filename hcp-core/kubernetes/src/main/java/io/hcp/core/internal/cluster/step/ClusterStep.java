@@ -12,9 +12,9 @@ import java.util.function.Function;
  * {@code action} does the work, and returns a short description of the result.
  */
 public record ClusterStep(
-        @Override String id,
-        @Override Duration typicalDuration,
-        @Override Optional<String> irreversible,
+        String id,
+        Duration typicalDuration,
+        Optional<String> irreversible,
         Downtime downtime,
         Function<StepContext, String> action)
         implements Step {

@@ -85,7 +85,7 @@ public record UpgradePreflight(Pods connections, ApiServers apiServers) {
         if (!upgrade.ignoreRemovedApis()) {
             blockers.addAll(removedApis(pods, api, upgrade.version()));
         }
-        return blockers;
+        return List.copyOf(blockers);
     }
 
     /**

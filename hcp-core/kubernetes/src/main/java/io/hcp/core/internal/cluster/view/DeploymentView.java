@@ -4,7 +4,7 @@ import io.hcp.core.internal.cluster.form.ClusterObject;
 import java.util.Optional;
 
 /** A typed view of a Deployment. */
-public record DeploymentView(@Override ClusterObject object) implements WorkloadView {
+public record DeploymentView(ClusterObject object) implements WorkloadView {
     /**
      * The {@code minReadySeconds} that keeps a rollout from advancing. Kubernetes requires it to be less than
      * {@code progressDeadlineSeconds}, so it is just below the smallest deadline in use.

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** A typed view of the StatefulSet of etcd. */
-public record StatefulSetView(@Override ClusterObject object) implements WorkloadView {
+public record StatefulSetView(ClusterObject object) implements WorkloadView {
     public boolean isReady() {
         return isObserved() && readyReplicas() >= replicas();
     }

@@ -18,8 +18,8 @@ class NodeContactsTest {
     }
 
     private void probe(String node, boolean answered, int begun, int ended) {
-        boolean unusedDue = contacts.claim(node, "one", ended * SECOND);
-        boolean unusedAgain = contacts.record(
+        var _ = contacts.claim(node, "one", ended * SECOND);
+        var _ = contacts.record(
                 node,
                 "one",
                 answered ? Endpoints.Handshake.COMPLETED : Endpoints.Handshake.SILENT,
@@ -42,7 +42,7 @@ class NodeContactsTest {
     void loss_untilEveryOtherNodeHasAnsweredAgain_isNotDeclared() {
         missThreeTimes("a", 1);
         probe("b", true, 4, 4);
-        boolean unused = contacts.claim("c", "one", 5 * SECOND);
+        var _ = contacts.claim("c", "one", 5 * SECOND);
         assertThat(lost(5)).isEmpty();
 
         probe("c", true, 5, 5);

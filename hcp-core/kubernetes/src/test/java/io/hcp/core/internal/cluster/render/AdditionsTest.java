@@ -140,7 +140,7 @@ class AdditionsTest {
                         .command(List.of("/plugin"))
                         .addVolumeMount(m -> m.name("keys").mountPath("/etc/kms"))
                         .livenessProbe(probe -> probe.tcpPort(new Port(8787)))));
-        Container plugin = pod.getInitContainers().get(pod.getInitContainers().size() - 1);
+        Container plugin = pod.getInitContainers().getLast();
 
         assertThat(plugin.getCommand()).containsExactly("/plugin");
         assertThat(plugin.getVolumeMounts()).singleElement().returns("/etc/kms", VolumeMount::getMountPath);

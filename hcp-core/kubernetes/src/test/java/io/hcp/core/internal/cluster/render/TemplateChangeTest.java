@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TemplateChangeTest {
     private static final TenantControlPlane BASE = ClusterTenants.plain("1.36.3");
 
-    private enum Pods {
+    enum Pods {
         CONTROL_PLANE,
         ETCD
     }

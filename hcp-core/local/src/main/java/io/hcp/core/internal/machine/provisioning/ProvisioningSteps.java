@@ -110,7 +110,7 @@ public record ProvisioningSteps(Machine machine, TenantGateways gateways, Record
                 .toList();
         fresh.forEach(key -> gateways.encryptionKeys().create(lease, key));
         records.edit(lease, record -> record.withEncryption(next));
-        return "key " + next.keys().get(next.keys().size() - 1) + " for " + String.join(", ", next.resources());
+        return "key " + next.keys().getLast() + " for " + String.join(", ", next.resources());
     }
 
     /** Gives the tenant access to its part of a shared datastore. */

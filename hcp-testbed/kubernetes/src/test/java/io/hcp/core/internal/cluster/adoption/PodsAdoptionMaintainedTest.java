@@ -29,7 +29,7 @@ class PodsAdoptionMaintainedTest extends MaintainedPods {
                         victim, hcp -> hcp.adoptions().start(KamajiWorld.ACME).await(LIMIT)))
                 .isInstanceOfAny(HcpException.class, Crashed.class);
 
-        Instance unused = maintained();
+        var _ = maintained();
         rest(Duration.ofMinutes(5));
 
         assertThat(object("TenantControlPlane acme").flatMap(AdoptionStage::of)).contains(AdoptionStage.ADOPTED);

@@ -203,7 +203,7 @@ class PodsOlderCopiesTest extends EncryptedPods {
     @Test
     @Tag("remedy")
     void reconcile_userAcceptsTheOlderKeys_usesThem() {
-        ClusterObject unused = undoRevocation(RotationStage.DONE);
+        var _ = undoRevocation(RotationStage.DONE);
         String annotation = told(refused(ErrorKind.PKI_DAMAGED, this::reconcile), "annotate secret acme-ca (\\S+)-$");
 
         edit("Secret acme-ca", secret -> secret.withAnnotation(annotation, null));

@@ -41,7 +41,7 @@ class PodsOlderDataTest extends EncryptedPods {
         assertThat(encryptionKeys()).hasSize(1);
         try (EtcdClient client =
                 new ContractEtcd(etcd.connector(), etcd.endpoints(), ContractEtcd.newAuthority()).as("root")) {
-            long unused = client.keys().delete(ALL) + client.keys().put(backup);
+            var _ = client.keys().delete(ALL) + client.keys().put(backup);
         }
     }
 

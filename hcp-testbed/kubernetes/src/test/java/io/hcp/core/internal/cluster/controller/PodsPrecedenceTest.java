@@ -38,7 +38,7 @@ class PodsPrecedenceTest extends MaintainedPods {
     void delete_otherMaintains_isDoneOnceThatOneReleasesTheLease() {
         instance.hcp.apply(ACME).awaitReady(LIMIT);
         Lease held = other.acquire("acme");
-        var unused = other.announce(() -> {}, preemption -> {
+        var _ = other.announce(() -> {}, preemption -> {
             preempted.add(preemption.tenant());
             assertThat(preemption.deletion()).isTrue();
             held.close();
@@ -57,7 +57,7 @@ class PodsPrecedenceTest extends MaintainedPods {
     void apply_otherMaintains_doesNotCancelWhatThatOneWasAskedFor() {
         instance.hcp.apply(ACME).awaitReady(LIMIT);
         Lease held = other.acquire("acme");
-        var unused = other.announce(() -> {}, preemption -> {
+        var _ = other.announce(() -> {}, preemption -> {
             assertThat(preemption.deletion()).isFalse();
             held.close();
         });
@@ -70,7 +70,7 @@ class PodsPrecedenceTest extends MaintainedPods {
     void delete_otherRunsAnExplicitCall_isLockedAfterTwentySeconds() {
         instance.hcp.apply(ACME).awaitReady(LIMIT);
         Lease held = other.acquire("acme");
-        var unused = other.announce(() -> {}, preemption -> preempted.add(preemption.tenant()));
+        var _ = other.announce(() -> {}, preemption -> preempted.add(preemption.tenant()));
 
         assertThat(assertLocked(() -> instance.hcp.delete("acme")))
                 .isBetween(Duration.ofSeconds(20), SEEN.plusSeconds(22));
@@ -93,7 +93,7 @@ class PodsPrecedenceTest extends MaintainedPods {
     @Test
     void delete_otherIsAboutToMakeIt_isLocked() {
         Lease held = other.acquire("acme");
-        var unused = other.announce(() -> {}, preemption -> preempted.add(preemption.tenant()));
+        var _ = other.announce(() -> {}, preemption -> preempted.add(preemption.tenant()));
 
         assertThat(assertLocked(() -> instance.hcp.delete("acme"))).isLessThan(SEEN);
         held.close();

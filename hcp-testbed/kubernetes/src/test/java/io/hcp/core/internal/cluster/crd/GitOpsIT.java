@@ -31,31 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 class GitOpsIT {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    /** Durations, quantities and lists are deliberately not in the library's canonical form. */
-    private static final String FILE = """
-            apiVersion: hcp.io/v1alpha1
-            kind: TenantControlPlane
-            metadata:
-              name: %s
-              namespace: tenants
-              labels: {team: a}
-            spec:
-              kubernetes:
-                version: %s
-                admissionPlugins:
-                  enabled: [PodNodeSelector, AlwaysPullImages]
-              networkProfile:
-                exposure: ClusterIP
-                certSANs: [z.acme.example, a.acme.example]
-              controlPlane:
-                replicas: 1
-                apiServer:
-                  extraArgs: {v: "%d", event-ttl: 90m}
-                  resources:
-                    requests: {memory: 1024Mi, cpu: 1000m}
-              pki: {leafValidity: 8760h}
-            """;
-
     private final StandInCluster cluster = new StandInCluster();
     private final HostedControlPlanes hcp = cluster.open();
 
@@ -92,7 +67,7 @@ class GitOpsIT {
         @SuppressWarnings("unchecked")
         public void eventReceived(Action action, GenericKubernetesResource object) {
             String status = Kstatus.of(json.unmarshal(json.asJson(object), Map.class));
-            if (seen.isEmpty() || !seen.get(seen.size() - 1).equals(status)) {
+            if (seen.isEmpty() || !seen.getLast().equals(status)) {
                 seen.add(status);
             }
         }
@@ -101,8 +76,7 @@ class GitOpsIT {
         public void onClose(WatcherException cause) {}
 
         List<String> untilCurrent() {
-            await().atMost(LIMIT)
-                    .until(() -> !seen.isEmpty() && seen.get(seen.size() - 1).equals("Current"));
+            await().atMost(LIMIT).until(() -> !seen.isEmpty() && seen.getLast().equals("Current"));
             return List.copyOf(seen);
         }
 
@@ -116,8 +90,31 @@ class GitOpsIT {
         }
     }
 
+    /** Durations, quantities and lists are deliberately not in the library's canonical form. */
     private static String file(String name, int level) {
-        return FILE.formatted(name, Programs.KUBERNETES_VERSION, level);
+        return """
+            apiVersion: hcp.io/v1alpha1
+            kind: TenantControlPlane
+            metadata:
+              name: %s
+              namespace: tenants
+              labels: {team: a}
+            spec:
+              kubernetes:
+                version: %s
+                admissionPlugins:
+                  enabled: [PodNodeSelector, AlwaysPullImages]
+              networkProfile:
+                exposure: ClusterIP
+                certSANs: [z.acme.example, a.acme.example]
+              controlPlane:
+                replicas: 1
+                apiServer:
+                  extraArgs: {v: "%d", event-ttl: 90m}
+                  resources:
+                    requests: {memory: 1024Mi, cpu: 1000m}
+              pki: {leafValidity: 8760h}
+            """.formatted(name, Programs.KUBERNETES_VERSION, level);
     }
 
     private Result kubectl(String verb, String file, List<String> flags) {
@@ -132,7 +129,7 @@ class GitOpsIT {
     }
 
     private void awaitCondition(String name, String condition) {
-        String unused = cluster.kubectl()
+        var _ = cluster.kubectl()
                 .run(
                         LIMIT,
                         "wait",
@@ -156,7 +153,7 @@ class GitOpsIT {
 
     private void assertApplies(String name, List<String> flags) {
         try (SeenStatuses statuses = new SeenStatuses(name)) {
-            String unused = kubectl("apply", file(name, 2), flags).orThrow();
+            var _ = kubectl("apply", file(name, 2), flags).orThrow();
             awaitCondition(name, "Ready");
             assertThat(statuses.untilCurrent()).containsExactly("InProgress", "Current");
         }
@@ -164,7 +161,7 @@ class GitOpsIT {
 
         try (SeenStatuses statuses = new SeenStatuses(name)) {
             await().until(() -> !statuses.seen.isEmpty());
-            String unused = kubectl("apply", file(name, 3), flags).orThrow();
+            var _ = kubectl("apply", file(name, 3), flags).orThrow();
             awaitCondition(name, "Ready");
             assertThat(runningLevel(name)).isEqualTo("- --v=3");
             assertThat(statuses.untilCurrent()).containsExactly("Current", "InProgress", "Current");

@@ -71,12 +71,12 @@ class PodsPermissionsRemediesIT {
     }
 
     private void run(String... command) {
-        String unused = kubectl.run(command).orThrow();
+        var _ = kubectl.run(command).orThrow();
     }
 
     /** Creates a tenant as far as possible without nodes. */
     private void begin(HostedControlPlanes hcp) {
-        var unused = hcp.apply(ACME);
+        var _ = hcp.apply(ACME);
         await().atMost(LIMIT)
                 .until(() -> kubectl.run("get", "deployment", "acme", "-n", NAMESPACE, "-o", "name")
                         .output()

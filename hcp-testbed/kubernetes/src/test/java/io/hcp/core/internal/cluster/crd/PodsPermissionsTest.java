@@ -77,7 +77,7 @@ class PodsPermissionsTest {
         hcp.apply(ACME).awaitReady(LIMIT);
         SnapshotKey key = SnapshotKey.generate();
         Path file = directory.resolve("acme.age");
-        var unused = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
+        var _ = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
         hcp.restore("acme", SnapshotFile.of(file, key.identity())).awaitReady(LIMIT);
         hcp.apply(ACME.withDataStore(d -> d.etcd(e -> e.snapshotCount(5_000)))).awaitReady(LIMIT);
         assertThat(hcp.list()).hasSize(1);

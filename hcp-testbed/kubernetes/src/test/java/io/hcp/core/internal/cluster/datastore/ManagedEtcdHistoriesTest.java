@@ -48,7 +48,7 @@ class ManagedEtcdHistoriesTest extends ManagedEtcdPods {
             for (int kills = random.nextInt(3); kills > 0; kills--) {
                 int write = 1 + random.nextInt(12);
                 history.add("killed after write " + write);
-                boolean unused = killAfter(write, hcp -> hcp.sharedDataStores().apply(store()));
+                var _ = killAfter(write, hcp -> hcp.sharedDataStores().apply(store()));
             }
 
             assertThatCode(() -> {

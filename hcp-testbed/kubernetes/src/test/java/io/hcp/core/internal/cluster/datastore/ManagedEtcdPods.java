@@ -130,8 +130,7 @@ abstract class ManagedEtcdPods {
         Path file = directory.resolve("shared.age");
         with(hcp -> {
             try {
-                var unused =
-                        hcp.dataStore("shared").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
+                var _ = hcp.dataStore("shared").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -152,7 +151,7 @@ abstract class ManagedEtcdPods {
 
     void annotate(String id, String key, String value) {
         try (FakeUnderCluster kubectl = world.open()) {
-            var unused = kubectl.objects().replaceAsUser(object(id).withAnnotation(key, value));
+            var _ = kubectl.objects().replaceAsUser(object(id).withAnnotation(key, value));
         }
     }
 }

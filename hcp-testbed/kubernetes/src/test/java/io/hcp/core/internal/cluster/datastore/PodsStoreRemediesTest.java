@@ -42,7 +42,7 @@ class PodsStoreRemediesTest extends RemediedPods {
 
     private void put(List<KeyValue> entries) {
         SharingWorld.asRoot(world, etcd -> {
-            long unused = etcd.keys().put(entries);
+            var _ = etcd.keys().put(entries);
         });
     }
 
@@ -123,7 +123,7 @@ class PodsStoreRemediesTest extends RemediedPods {
         createSharing();
         List<KeyValue> backup = world.etcd().entries(KeyRange.below("/" + ID + "/"));
         SharingWorld.asRoot(world, etcd -> {
-            long unused = etcd.keys().delete(KeyRange.below("/" + ID + "/"));
+            var _ = etcd.keys().delete(KeyRange.below("/" + ID + "/"));
         });
 
         assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).startsWith("restore the datastore from a backup");
@@ -139,7 +139,7 @@ class PodsStoreRemediesTest extends RemediedPods {
         createSharing();
         SnapshotFile snapshot = snapshot();
         SharingWorld.asRoot(world, etcd -> {
-            long unused = etcd.keys().delete(KeyRange.below("/" + ID + "/"));
+            var _ = etcd.keys().delete(KeyRange.below("/" + ID + "/"));
         });
 
         assertThat(refused(ErrorKind.BLOCKED, this::reconcile)).contains("or the tenant from a snapshot");
@@ -197,7 +197,7 @@ class PodsStoreRemediesTest extends RemediedPods {
                 .cloudNativePg(c -> c.storageSize("1Gi"))
                 .build();
 
-        String unused = refused(ErrorKind.TIMEOUT, () -> with(hcp -> hcp.apply(other))); // no operator runs here
+        var _ = refused(ErrorKind.TIMEOUT, () -> with(hcp -> hcp.apply(other))); // no operator runs here
         assertThat(world.objects()).containsKey("Cluster databases-2");
         assertThat(object("Cluster databases").object("spec")).hasToString("{instances=2}");
     }
@@ -205,7 +205,7 @@ class PodsStoreRemediesTest extends RemediedPods {
     private void snapshotAt(Instant moment) {
         with(hcp -> {
             try {
-                var unused = hcp.get("acme")
+                var _ = hcp.get("acme")
                         .orElseThrow()
                         .snapshot(moment, OutputStream.nullOutputStream(), KEY.recipient());
             } catch (IOException e) {

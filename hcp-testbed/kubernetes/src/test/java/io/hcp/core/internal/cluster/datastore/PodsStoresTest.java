@@ -111,7 +111,7 @@ class PodsStoresTest extends MaintainedPods {
         assertThatThrownBy(() -> write("/more", 9_700))
                 .isInstanceOf(HcpException.class); // as API servers do all the time
         SharingWorld.asRoot(world, etcd -> {
-            long unused = etcd.keys().delete(KeyRange.all());
+            var _ = etcd.keys().delete(KeyRange.all());
         });
         pass(Duration.ofMinutes(3));
         assertThat(ready()).isEqualTo("Ready True Serving: the datastore is ready for tenants");
@@ -120,7 +120,7 @@ class PodsStoresTest extends MaintainedPods {
 
     private void write(String key, int bytes) {
         SharingWorld.asRoot(world, etcd -> {
-            long unused = etcd.keys().put(List.of(new KeyValue(Octets.utf8(key), Octets.of(new byte[bytes]), 0)));
+            var _ = etcd.keys().put(List.of(new KeyValue(Octets.utf8(key), Octets.of(new byte[bytes]), 0)));
         });
     }
 
@@ -131,7 +131,7 @@ class PodsStoresTest extends MaintainedPods {
         world.applyAsOther(description("acme").with("shared", "spec", "dataStore", "name"));
         pass(Duration.ofMinutes(2));
         SharingWorld.asRoot(world, etcd -> {
-            long unused = etcd.keys().delete(KeyRange.all());
+            var _ = etcd.keys().delete(KeyRange.all());
         });
         ClusterObject secret = object("Secret etcd-root").orElseThrow();
         world.applyAsOther(

@@ -101,7 +101,7 @@ class SharedStoreIT {
 
     /** Creates a tenant as far as possible without nodes. */
     private static void begin(HostedControlPlanes hcp, String name) {
-        var unused = hcp.apply(tenant(name));
+        var _ = hcp.apply(tenant(name));
         await().atMost(LIMIT)
                 .until(() -> client.apps()
                                 .deployments()
@@ -166,7 +166,7 @@ class SharedStoreIT {
     void tenants_whatTheirPodsAreGiven_letsEachIntoItsOwnPartAlone() {
         for (String tenant : List.of("acme", "globe")) {
             try (EtcdClient etcd = as(tenant)) {
-                long unused = etcd.keys().put(object(tenant));
+                var _ = etcd.keys().put(object(tenant));
                 String other = tenant.equals("acme") ? "globe" : "acme";
                 HcpException refused = catchThrowableOfType(
                         HcpException.class, () -> etcd.keys().put(object(other)));

@@ -62,7 +62,7 @@ class NamespaceDeletionIT {
 
     /** Creates a tenant as far as possible without nodes. */
     private static void begin(HostedControlPlanes hcp, String namespace, String name) {
-        var unused = hcp.apply(tenant(name));
+        var _ = hcp.apply(tenant(name));
         await().atMost(LIMIT)
                 .until(() -> client.apps()
                                 .deployments()

@@ -154,7 +154,7 @@ class PodsForegroundTest extends RequestedPods {
         Instance ended = instances.remove();
         if (!noted) { // as an earlier library version left it
             try (Lease lease = ended.cluster.acquire("acme")) {
-                ClusterObject unused = ended.cluster
+                var _ = ended.cluster
                         .objects()
                         .replaceStatus(
                                 lease, TenantResource.withoutVolumes(object(OWN).orElseThrow()));

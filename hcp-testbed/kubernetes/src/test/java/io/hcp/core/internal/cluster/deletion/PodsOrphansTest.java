@@ -101,7 +101,7 @@ class PodsOrphansTest {
         Path file = directory.resolve("acme.age");
         with(hcp -> {
             try {
-                var unused = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
+                var _ = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

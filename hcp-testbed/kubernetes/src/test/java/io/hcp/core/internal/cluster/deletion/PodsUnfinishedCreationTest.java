@@ -62,7 +62,7 @@ class PodsUnfinishedCreationTest {
         for (; ; write++) {
             UnderWorld world = createdWithoutLastKey();
             try (HostedControlPlanes dying = InMemoryPods.on(world.open().crashAt(write, true))) {
-                Throwable unused = catchThrowable(() -> dying.delete("acme").await(LIMIT));
+                var _ = catchThrowable(() -> dying.delete("acme").await(LIMIT));
             }
             if (!world.objects().containsKey(TENANT)) {
                 break;

@@ -197,8 +197,7 @@ class PodsEncryptionTest {
         try (FakeUnderCluster cluster = world.open();
                 Lease lease = cluster.acquire("acme")) {
             ClusterObject secret = Objects.requireNonNull(world.objects().get("Secret acme-apiserver"));
-            ClusterObject unused =
-                    cluster.objects().replace(lease, secret.with(file, "data", "config.encryption.yaml"));
+            var _ = cluster.objects().replace(lease, secret.with(file, "data", "config.encryption.yaml"));
         }
         on(world.open(), hcp -> hcp.reconcile("acme").await(LIMIT));
         assertAllWrite("secretbox-1");

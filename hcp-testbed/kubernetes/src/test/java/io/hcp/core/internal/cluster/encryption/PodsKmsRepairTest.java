@@ -12,7 +12,6 @@ import io.hcp.api.model.TenantControlPlane;
 import io.hcp.api.plan.PlanStep;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.SnapshotFile;
-import io.hcp.core.internal.cluster.form.ClusterObject;
 import io.hcp.testbed.cluster.RemediedPods;
 import io.hcp.testbed.cluster.RotatedPods;
 import io.hcp.testbed.fake.InMemoryPods;
@@ -49,7 +48,7 @@ class PodsKmsRepairTest extends RemediedPods {
                 found -> found.with(null, "spec", "template", "metadata", "annotations", "hcp.io/encryption"));
         for (int i = 0; i < 60; i++) {
             world.time().advance(Duration.ofSeconds(2));
-            ClusterObject unused = object("Deployment acme");
+            var _ = object("Deployment acme");
         }
         edit(StartedReplicas.SECRET, secret -> secret.with(right.orElseThrow(), "data", StartedReplicas.FILE));
         assertThat(replicas.running()).containsExactly("identity", "identity");

@@ -91,7 +91,7 @@ class PodsSharedAddressRestoreTest {
     @ParameterizedTest
     @MethodSource("specs")
     void recovery_underTheSameName_keepsTheEndpoint(TenantControlPlane spec) {
-        String unused = createAndSnapshot(spec);
+        var _ = createAndSnapshot(spec);
 
         assertThat(recover()).extracting(RecoveredTenant::outcome).containsExactly(RecoveredTenant.Outcome.RESTORED);
 
@@ -101,7 +101,7 @@ class PodsSharedAddressRestoreTest {
     @Test
     void recovery_sharedAddressBehindAName_keepsNameAndPort() {
         TenantControlPlane spec = SHARING.withNetworkProfile(n -> n.hostname("acme.example"));
-        String unused = createAndSnapshot(spec);
+        var _ = createAndSnapshot(spec);
 
         assertThat(recover()).extracting(RecoveredTenant::outcome).containsExactly(RecoveredTenant.Outcome.RESTORED);
 
@@ -119,7 +119,7 @@ class PodsSharedAddressRestoreTest {
     void recovery_ofAHibernatedTenant_succeedsAndTheTenantCanWake() {
         TenantControlPlane asleep = SHARING.withLifecycle(l -> l.hibernated(true));
         before.apply(asleep).operation().orElseThrow().await(LIMIT);
-        String unused = createAndSnapshot(asleep.withControlPlane(c -> c.replicas(3))); // The change wakes it briefly.
+        var _ = createAndSnapshot(asleep.withControlPlane(c -> c.replicas(3))); // The change wakes it briefly.
 
         assertThat(recover()).extracting(RecoveredTenant::outcome).containsExactly(RecoveredTenant.Outcome.RESTORED);
 

@@ -86,7 +86,7 @@ class PodsLeaderTest {
     }
 
     private void applyAndCrash(TenantControlPlane spec, int write) {
-        Throwable unused = catchThrowable(() -> {
+        var _ = catchThrowable(() -> {
             try (HostedControlPlanes hcp = InMemoryPods.on(world.open().crashAt(write, true))) {
                 hcp.apply(spec).awaitReady(LIMIT);
             }

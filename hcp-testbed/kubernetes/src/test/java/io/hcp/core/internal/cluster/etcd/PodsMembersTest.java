@@ -80,8 +80,7 @@ class PodsMembersTest {
         apply(world, tenant);
         FakeEtcd etcd = world.ownEtcd("acme-etcd");
         try (EtcdClient client = new ContractEtcd(etcd.connector(), etcd.endpoints(), AUTHORITY).as("root")) {
-            long unused =
-                    client.keys().put(List.of(new KeyValue(Octets.utf8("/registry/pods/x"), Octets.utf8("1"), 0)));
+            var _ = client.keys().put(List.of(new KeyValue(Octets.utf8("/registry/pods/x"), Octets.utf8("1"), 0)));
         }
         reconcile(world);
         return world;
@@ -192,7 +191,7 @@ class PodsMembersTest {
     private static void edit(UnderWorld world, UnaryOperator<ClusterObject> change) {
         try (FakeUnderCluster cluster = world.open();
                 Lease lease = cluster.acquire("acme")) {
-            ClusterObject unused = cluster.objects().replace(lease, change.apply(own(world)));
+            var _ = cluster.objects().replace(lease, change.apply(own(world)));
         }
     }
 

@@ -45,7 +45,7 @@ class PodsSpaceTest extends MaintainedPods {
         KeyValue entry =
                 new KeyValue(Octets.utf8("/registry/pods/" + pod), Octets.of(new byte[mebibytes * MEBIBYTE]), 0);
         world.ownEtcd("acme-etcd").requestLimit(Long.MAX_VALUE); // one value stands for many objects
-        long unused = with(client -> client.keys().put(List.of(entry)));
+        var _ = with(client -> client.keys().put(List.of(entry)));
         long size = with(client -> client.cluster()
                 .status(world.ownEtcd("acme-etcd").endpoints().get(0))
                 .sizeBytes());

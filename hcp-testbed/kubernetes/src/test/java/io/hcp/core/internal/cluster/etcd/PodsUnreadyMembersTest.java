@@ -35,7 +35,7 @@ class PodsUnreadyMembersTest extends MaintainedPods {
     }
 
     private void maintain() {
-        Instance unused = instance.start();
+        var _ = instance.start();
         rest(Duration.ofMinutes(2));
     }
 
@@ -120,7 +120,7 @@ class PodsUnreadyMembersTest extends MaintainedPods {
 
         world.applyAsOther(
                 ClusterObject.named(Kind.STATEFUL_SET, "tenants", "acme-etcd").with(0L, "spec", "replicas"));
-        var unused = instance.hcp.get("acme").orElseThrow().status();
+        var _ = instance.hcp.get("acme").orElseThrow().status();
         pass(Duration.ofSeconds(20));
 
         assertAllHaveTheData();
@@ -139,7 +139,7 @@ class PodsUnreadyMembersTest extends MaintainedPods {
         loseVolume(0);
         loseVolume(2);
         try (Lease lease = instance.cluster.acquire("acme")) {
-            ClusterObject unused = instance.cluster
+            var _ = instance.cluster
                     .objects()
                     .replaceStatus(
                             lease, TenantResource.withoutVolumes(object(OWN).orElseThrow()));

@@ -83,7 +83,7 @@ class PodsVolumeGrowthRemediesTest extends GrowingPods {
         createWithKubectl();
         SnapshotFile snapshot = snapshot();
         world.volumes().expand(Expansion.FORBIDDEN);
-        var unused = refused(ErrorKind.BLOCKED, () -> submit(larger(ACME)));
+        var _ = refused(ErrorKind.BLOCKED, () -> submit(larger(ACME)));
 
         restore("acme", snapshot);
 
@@ -109,7 +109,7 @@ class PodsVolumeGrowthRemediesTest extends GrowingPods {
     void volumeDoesNotGrow_withGitOps_theEditCanBeReverted() {
         createWithKubectl();
         world.volumes().expand(Expansion.STALLED);
-        var unused = refused(ErrorKind.TIMEOUT, () -> submit(larger(ACME)));
+        var _ = refused(ErrorKind.TIMEOUT, () -> submit(larger(ACME)));
 
         submit(ACME);
 

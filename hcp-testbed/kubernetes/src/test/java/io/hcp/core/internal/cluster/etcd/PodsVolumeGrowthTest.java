@@ -71,7 +71,7 @@ class PodsVolumeGrowthTest extends GrowingPods {
         List<String> before = memberUids();
         world.breakPods(pod -> pod.name().equals("acme-etcd-1"));
 
-        var unused = catchThrowable(() -> apply(sized(THREE, "20Gi")));
+        var _ = catchThrowable(() -> apply(sized(THREE, "20Gi")));
         assertThat(memberUids()).isEqualTo(before);
 
         world.breakPods(pod -> false);
@@ -131,7 +131,7 @@ class PodsVolumeGrowthTest extends GrowingPods {
     void revocation_whileAVolumeDoesNotGrow_comesFirst() {
         create(ACME);
         world.volumes().expand(Expansion.STALLED);
-        var unused = refused(ErrorKind.TIMEOUT, () -> apply(sized(ACME, "20Gi")));
+        var _ = refused(ErrorKind.TIMEOUT, () -> apply(sized(ACME, "20Gi")));
 
         assertThatThrownBy(() -> with(hcp ->
                         hcp.rotations().start("acme", Rotation.revoking()).await(LIMIT)))

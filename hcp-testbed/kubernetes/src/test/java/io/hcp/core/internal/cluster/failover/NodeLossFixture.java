@@ -31,7 +31,7 @@ abstract class NodeLossFixture extends MaintainedPods {
     /** Creates the tenants, and lets the operator reach each node. */
     void run(TenantControlPlane... tenants) {
         Stream.of(tenants).forEach(tenant -> operator.hcp.apply(tenant).awaitReady(LIMIT));
-        Instance unused = operator.start();
+        var _ = operator.start();
         pass(Duration.ofSeconds(20));
     }
 

@@ -58,7 +58,7 @@ class PodsFailoverTest extends NodeLossFixture {
     @Test
     void nodeLost_withTheResponsibleOperator_theOtherOneFailsOver() {
         run(REDUNDANT);
-        Instance unused = maintained();
+        var _ = maintained();
         pass(Duration.ofSeconds(10));
 
         operator.cluster.kill();
@@ -76,7 +76,7 @@ class PodsFailoverTest extends NodeLossFixture {
         pass(BEFORE_KUBERNETES);
         assertThat(serving("acme")).contains("b");
         pass(Duration.ofMinutes(1));
-        var unused = world.objects();
+        var _ = world.objects();
         pass(SOON);
 
         assertThat(serving("acme")).hasSize(3).doesNotContain("b");

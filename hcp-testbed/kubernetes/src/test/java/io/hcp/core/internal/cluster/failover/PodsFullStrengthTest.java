@@ -230,7 +230,7 @@ class PodsFullStrengthTest extends NodeLossFixture {
         world.machines().start("d");
         retire("b", true);
         operator.cluster.crashAt(operator.cluster.writes() + write, true);
-        var unused = catchThrowable(() -> operator.hcp.reconcile("acme").await(LIMIT));
+        var _ = catchThrowable(() -> operator.hcp.reconcile("acme").await(LIMIT));
         assertThat(operator.cluster.isCrashed()).isTrue();
 
         Instance next = maintained();

@@ -49,7 +49,7 @@ class KeyCopyTest {
     }
 
     private static void put(EtcdKeys keys, String key, Octets value, long lease) {
-        long unused = keys.put(List.of(new KeyValue(Octets.utf8(key), value, lease)));
+        var _ = keys.put(List.of(new KeyValue(Octets.utf8(key), value, lease)));
     }
 
     private KeyPage copied(long revision) {
@@ -82,7 +82,7 @@ class KeyCopyTest {
     @CsvSource({"/registry/pods/a", "/registry/pods/b", "/registry/pods/c", "/tenant/pods/b", "/tenant/pods/c"})
     void verify_keyWrittenAfterTheCopy_fails(String key) {
         put(source, "/registry/pods/b", Octets.utf8("pod"), 0);
-        long unused = copy.copy();
+        var _ = copy.copy();
         put(key.startsWith("/registry/") ? source : target, key, Octets.utf8("changed"), 0);
 
         assertThatThrownBy(copy::verify)
@@ -94,7 +94,7 @@ class KeyCopyTest {
     void copy_aesgcmValue_canBeDecryptedUnderTheNewKey() throws GeneralSecurityException {
         put(source, "/registry/secrets/a", sealed("/registry/secrets/a"), 0);
 
-        long unused = copy.copy();
+        var _ = copy.copy();
 
         byte[] value = copied(EtcdKeys.LATEST).entries().get(0).value().toByteArray();
         int start = HEADER.length() + 12;

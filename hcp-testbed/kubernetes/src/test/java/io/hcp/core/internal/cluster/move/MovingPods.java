@@ -142,7 +142,7 @@ abstract class MovingPods extends RemediedPods {
     }
 
     void delete(String store, String name) {
-        long unused = asRoot(store, keys -> keys.delete(KeyRange.only(Octets.utf8(prefix(store) + PODS + name))));
+        var _ = asRoot(store, keys -> keys.delete(KeyRange.only(Octets.utf8(prefix(store) + PODS + name))));
     }
 
     long revision(String store) {

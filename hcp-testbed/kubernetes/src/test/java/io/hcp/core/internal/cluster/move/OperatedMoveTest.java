@@ -46,8 +46,7 @@ class OperatedMoveTest {
     }
 
     private void change(UnaryOperator<DataStoreProfile> change) {
-        var unused =
-                client.get("acme").orElseThrow().update(spec -> spec.withDataStore(change.apply(spec.dataStore())));
+        var _ = client.get("acme").orElseThrow().update(spec -> spec.withDataStore(change.apply(spec.dataStore())));
         cluster.advance(Duration.ofMinutes(2));
     }
 

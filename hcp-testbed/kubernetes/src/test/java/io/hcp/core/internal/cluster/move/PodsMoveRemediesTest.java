@@ -216,7 +216,7 @@ class PodsMoveRemediesTest extends MovingPods {
         apply(moving(SHARED, POSTGRESQL));
         write(POSTGRESQL, "x".repeat(2_000));
         world.etcd().requestLimit(1_500);
-        String unused = refused(ErrorKind.BLOCKED, () -> apply(moving(POSTGRESQL, SHARED)));
+        var _ = refused(ErrorKind.BLOCKED, () -> apply(moving(POSTGRESQL, SHARED)));
 
         apply(moving(SHARED, POSTGRESQL));
 
@@ -226,7 +226,7 @@ class PodsMoveRemediesTest extends MovingPods {
 
     private void failToMove() {
         world.pods().lackImages(image -> image.contains("kine"));
-        String unused = refused(ErrorKind.BLOCKED, () -> apply(moving(SHARED, POSTGRESQL)));
+        var _ = refused(ErrorKind.BLOCKED, () -> apply(moving(SHARED, POSTGRESQL)));
         world.pods().lackImages(image -> false);
     }
 

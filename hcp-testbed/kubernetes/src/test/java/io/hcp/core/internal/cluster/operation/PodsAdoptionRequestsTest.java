@@ -110,7 +110,7 @@ class PodsAdoptionRequestsTest extends RequestedPods {
         pass(Duration.ofSeconds(10));
         victim.cluster.crashAt(victim.cluster.writes() + write, true);
         start(KamajiWorld.ACME);
-        Throwable unused = catchThrowable(() -> rest(Duration.ofMinutes(1)));
+        var _ = catchThrowable(() -> rest(Duration.ofMinutes(1)));
         assertThat(victim.cluster.isCrashed()).isTrue();
 
         answering();

@@ -183,8 +183,7 @@ class PodsRevocationRequestsTest extends RequestedPods {
 
         revoke();
 
-        String newest =
-                snapshots().get(snapshots().size() - 1).text("status", "file").orElseThrow();
+        String newest = snapshots().getLast().text("status", "file").orElseThrow();
         try (HostedControlPlanes elsewhere = InMemoryPods.on(new UnderWorld().open())) {
             elsewhere
                     .restore("acme", SnapshotFile.of(directory.resolve(newest), KEY.identity()))

@@ -28,7 +28,7 @@ class PodsReachTest extends MaintainedPods {
     }
 
     private void apply(Map<String, Object> network) {
-        Instance unused = maintained();
+        var _ = maintained();
         world.applyAsOther(description("acme").with(network, "spec", "networkProfile"));
         rest(Duration.ofMinutes(2));
         assertThat(phase("acme")).isEqualTo("Ready");

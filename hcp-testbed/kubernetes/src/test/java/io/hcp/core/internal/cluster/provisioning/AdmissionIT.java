@@ -71,7 +71,7 @@ class AdmissionIT {
     }
 
     private void editImage(String image) {
-        var unused = cluster.client()
+        var _ = cluster.client()
                 .apps()
                 .deployments()
                 .inNamespace(StandInCluster.NAMESPACE)
@@ -109,7 +109,7 @@ class AdmissionIT {
     }
 
     private void allowExpansion(boolean allowed) {
-        var unused = cluster.client()
+        var _ = cluster.client()
                 .resource(new StorageClassBuilder()
                         .withNewMetadata()
                         .withName("disks")
@@ -138,7 +138,7 @@ class AdmissionIT {
     }
 
     private void patchSize(String size) {
-        var unused = cluster.client()
+        var _ = cluster.client()
                 .genericKubernetesResources("hcp.io/v1alpha1", "TenantControlPlane")
                 .inNamespace(StandInCluster.NAMESPACE)
                 .withName("acme")
@@ -158,7 +158,7 @@ class AdmissionIT {
                                 .getNumericalAmount()
                                 .longValue()
                         > 8L << 30);
-        var unused = claim().editStatus(found -> new PersistentVolumeClaimBuilder(found)
+        var _ = claim().editStatus(found -> new PersistentVolumeClaimBuilder(found)
                 .editStatus()
                 .withCapacity(found.getSpec().getResources().getRequests())
                 .endStatus()

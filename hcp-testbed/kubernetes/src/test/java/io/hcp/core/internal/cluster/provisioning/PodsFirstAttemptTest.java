@@ -88,7 +88,7 @@ class PodsFirstAttemptTest {
                     .withLifecycle(lifecycle -> lifecycle
                             .deletionPolicy(DeletionPolicy.SNAPSHOT)
                             .snapshotRecipient(SnapshotKey.generate().recipient()));
-            var unused = hcp.apply(nowhere);
+            var _ = hcp.apply(nowhere);
             assertThat(waits.await(10, TimeUnit.MINUTES)).isTrue();
 
             hcp.delete("acme").await(LIMIT);

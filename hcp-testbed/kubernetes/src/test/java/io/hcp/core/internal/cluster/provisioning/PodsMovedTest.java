@@ -40,7 +40,7 @@ class PodsMovedTest extends RemediedPods {
     private TenantControlPlane move(UnderWorld target) throws IOException {
         Path file = directory.resolve("acme.age");
         try (HostedControlPlanes hcp = InMemoryPods.on(world.open())) {
-            var unusedSnapshot = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
+            var _ = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
         }
         try (HostedControlPlanes hcp = InMemoryPods.on(target.open())) {
             return hcp.restore("acme", SnapshotFile.of(file, KEY.identity()))

@@ -118,10 +118,10 @@ class PodsNewerRulesTest {
     @MethodSource("violations")
     void restore_specInTheSnapshotBreaksTheRule_works(
             String path, UnaryOperator<TenantControlPlane> change, @TempDir Path directory) throws IOException {
-        TenantControlPlane unused = store(change);
+        var _ = store(change);
         Path file = directory.resolve("acme.age");
         SnapshotKey key = SnapshotKey.generate();
-        var unusedSnapshot = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
+        var _ = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), key.recipient());
 
         HostedControlPlanes other = InMemoryPods.on(new UnderWorld().open());
         other.restore("acme", SnapshotFile.of(file, key.identity())).awaitReady(LIMIT);

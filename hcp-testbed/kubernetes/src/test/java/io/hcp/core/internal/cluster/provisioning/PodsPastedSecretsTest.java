@@ -71,7 +71,7 @@ class PodsPastedSecretsTest extends RequestedPods {
             fields.forEach((key, value) ->
                     paste(secret, value, path + "." + key, inner -> whole.apply(with(fields, key, inner)), each));
         } else if (node instanceof List<?> items && !items.isEmpty()) {
-            paste(secret, items.get(items.size() - 1), path + "[]", inner -> whole.apply(List.of(inner)), each);
+            paste(secret, items.getLast(), path + "[]", inner -> whole.apply(List.of(inner)), each);
         }
     }
 

@@ -50,7 +50,7 @@ class PodsPlatformsIT {
 
     @BeforeAll
     void prepare() {
-        var unused = under.client()
+        var _ = under.client()
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
                         .withName(NAMESPACE)
@@ -88,7 +88,7 @@ class PodsPlatformsIT {
     void pods_ofATenantWithLimits_areAdmitted_andOthersAreExplained() {
         try (HostedControlPlanes hcp =
                 HostedControlPlanes.on(KubernetesBackend.using(under.client()).inNamespace(NAMESPACE))) {
-            var unused = hcp.install();
+            var _ = hcp.install();
             var acme = hcp.apply(ACME);
             await().atMost(SOON).until(() -> pods("acme").size() == 2);
             assertThat(acme.spec().controlPlane().pods().userIds()).contains(UserIds.FROM_NAMESPACE);
@@ -97,7 +97,7 @@ class PodsPlatformsIT {
                             pod -> assertThat(pod.getSpec().getSecurityContext().getRunAsUser())
                                     .isEqualTo(FIRST));
 
-            var unusedToo = hcp.apply(
+            var _ = hcp.apply(
                     ACME.withName("other").withControlPlane(c -> c.pods(pods -> pods.userIds(UserIds.FIXED))));
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(conditions("other"))

@@ -133,7 +133,7 @@ class PodsBucketTest {
     @Test
     void recover_anotherHasTheAddress_tenantGetsANewOneAndKeepsNameCaAndData() throws IOException {
         ControlPlane acme = create("acme");
-        String unused = take(acme);
+        var _ = take(acme);
         ControlPlane other = after.apply(named("other")).awaitReady(LIMIT);
         assertThat(address(after, "other")).isEqualTo(address(before, "acme"));
 
@@ -162,7 +162,7 @@ class PodsBucketTest {
     @Tag("remedy")
     void recover_oneIsDamagedAndOneWasCreatedEmpty_theyFailAloneAndTheSecondComesOnceItIsDeleted() {
         ControlPlane globe = create("globe");
-        String unused = take(globe) + take(create("initech"));
+        var _ = take(globe) + take(create("initech"));
         Objects.requireNonNull(bucket.objects().get(take(create("acme"))))[300] ^= 1;
         after.apply(named("globe").withTenantId(globe.spec().tenantId())).awaitReady(LIMIT);
 
@@ -181,7 +181,7 @@ class PodsBucketTest {
 
     @Test
     void recover_killedAtAWrite_isFinishedByTheNextRun() {
-        String unused = take(create("acme"));
+        var _ = take(create("acme"));
         FakeUnderCluster whole = empty.open();
         try (HostedControlPlanes hcp = InMemoryPods.on(whole)) {
             assertThat(recover(hcp)).extracting(RecoveredTenant::outcome).containsExactly(Outcome.RESTORED);

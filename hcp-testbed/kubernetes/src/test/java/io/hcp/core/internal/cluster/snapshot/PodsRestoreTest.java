@@ -91,7 +91,7 @@ class PodsRestoreTest {
 
     private static void put(UnderWorld world, String name, String value) {
         KeyValue entry = new KeyValue(Octets.utf8(PODS + name), Octets.utf8(value), 0);
-        long unused = in(world.ownEtcd("acme-etcd"), keys -> keys.put(List.of(entry)));
+        var _ = in(world.ownEtcd("acme-etcd"), keys -> keys.put(List.of(entry)));
     }
 
     private static List<String> stored(UnderWorld world, String tenant) {
@@ -116,7 +116,7 @@ class PodsRestoreTest {
         Path file = directory.resolve("acme.age");
         on(world.open(), hcp -> {
             try {
-                var unused = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
+                var _ = hcp.get("acme").orElseThrow().snapshot(Files.newOutputStream(file), KEY.recipient());
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

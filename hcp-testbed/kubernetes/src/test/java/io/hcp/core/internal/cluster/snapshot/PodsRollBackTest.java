@@ -143,7 +143,7 @@ class PodsRollBackTest extends EncryptedPods {
                 .start("acme", Upgrade.to("1.36.3"))
                 .await(LIMIT));
         List<Path> beforeUpgrade = snapshots.list("acme");
-        SnapshotFile unused = keptSnapshot();
+        var _ = keptSnapshot();
 
         assertThat(snapshots.retain("acme", 0)).hasSize(1);
 

@@ -157,7 +157,7 @@ final class FlagDependencies {
         }
     }
 
-    /** Go's HTTP/2 server requires one of two cipher suites, and Java 17 has no post-quantum groups. */
+    /** Go's HTTP/2 server requires one of two cipher suites, and Java 25 has no post-quantum groups. */
     private static void tls(ExtraArgs flags, Problems problems) {
         boolean needsSuite = !flags.get("tls-min-version").equals(Optional.of("VersionTLS13"))
                 && flags.get("disable-http2-serving").isPresent() == flags.isFalse("disable-http2-serving");

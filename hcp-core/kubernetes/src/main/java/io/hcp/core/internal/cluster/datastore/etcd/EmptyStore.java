@@ -62,7 +62,7 @@ record EmptyStore(StoreMembers context, WorkloadWatch watch, MemberConnections c
     /** Waits for a quorum, and briefly for the other members. A restore must not fail because a node is lost. */
     static void awaitMembers(WorkloadWatch watch, ClusterObject statefulSet) {
         watch.awaitEtcd(statefulSet, StatefulSetView::hasQuorum, watch.deadline());
-        Optional<ClusterObject> unused = watch.cluster()
+        var _ = watch.cluster()
                 .objects()
                 .await(
                         Kind.STATEFUL_SET,

@@ -12,9 +12,9 @@ import java.util.function.Function;
  * @param action executes the step, and returns a description of the result
  */
 record StoreStep(
-        @Override String id,
-        @Override Duration typicalDuration,
-        @Override Optional<String> irreversible,
+        String id,
+        Duration typicalDuration,
+        Optional<String> irreversible,
         boolean interruptsTenants,
         Function<StoreEtcdSteps, String> action)
         implements Step {

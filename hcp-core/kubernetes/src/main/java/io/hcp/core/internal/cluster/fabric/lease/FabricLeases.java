@@ -313,7 +313,7 @@ public final class FabricLeases implements AutoCloseable {
     /** Waits a limited time for Leases to be released. Those that take longer expire by themselves. */
     static void await(Time time, Collection<CompletableFuture<?>> releases) {
         try {
-            Void unused = time.await(
+            var _ = time.await(
                     time.orTimeout(CompletableFuture.allOf(releases.toArray(CompletableFuture[]::new)), CLOSE_LIMIT));
         } catch (ExecutionException | HcpException e) {
             LOG.warn("cannot release all leases; the remaining ones will expire: {}", e.toString());

@@ -82,8 +82,8 @@ public final class FabricPresence implements Presence, Watcher {
     /** Announces this process and starts watching. {@code follow} starts the watch of all process Leases. */
     public void watch(Function<Watcher, Following> follow) {
         following = follow.apply(this);
-        var unusedRenewal = processLease.maintain(true);
-        var unused = scheduler.scheduleWithFixedDelay(this::tick, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = processLease.maintain(true);
+        var _ = scheduler.scheduleWithFixedDelay(this::tick, 0, POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -95,7 +95,7 @@ public final class FabricPresence implements Presence, Watcher {
     public void seen(ClusterObject lease) {
         // Record every version as it arrives. When a process dies, its tenants can then be taken over without first
         // observing its Lease for a whole lease duration.
-        var unused = observed.observe(lease);
+        var _ = observed.observe(lease);
         String version = lease.resourceVersion().orElse("");
         boolean maintaining =
                 lease.label(ProcessLease.LABEL).filter("true"::equals).isPresent();

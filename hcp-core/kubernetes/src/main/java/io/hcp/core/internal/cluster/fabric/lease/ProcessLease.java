@@ -161,7 +161,7 @@ public final class ProcessLease {
 
     /** Asks other processes to release a tenant, or withdraws that request. Completes after the next renewal. */
     public CompletableFuture<Boolean> preempt(Preemption preemption, boolean whether) {
-        boolean unused = whether ? preempted.add(preemption) : preempted.remove(preemption);
+        var _ = whether ? preempted.add(preemption) : preempted.remove(preemption);
         return renewAfterPending();
     }
 
@@ -303,13 +303,13 @@ public final class ProcessLease {
                     return false;
                 });
         renewal = under;
-        var unused = under.thenAccept(done -> afterRenewal(done, asked));
+        var _ = under.thenAccept(done -> afterRenewal(done, asked));
         return under;
     }
 
     private CompletableFuture<Boolean> later(Duration pause) {
         CompletableFuture<Boolean> past = new CompletableFuture<>();
-        var unused = scheduler.schedule(() -> past.complete(true), pause.toMillis() + 1, TimeUnit.MILLISECONDS);
+        var _ = scheduler.schedule(() -> past.complete(true), pause.toMillis() + 1, TimeUnit.MILLISECONDS);
         return past;
     }
 
@@ -340,14 +340,14 @@ public final class ProcessLease {
             return;
         }
         if (now - lastNeeded > IDLE_TIMEOUT.toNanos()) {
-            var unused = remove();
+            var _ = remove();
             return;
         }
         Duration took = Duration.ofNanos(now - asked);
         Duration pause = done && took.compareTo(RENEW_EVERY) < 0 ? RENEW_EVERY.minus(took) : REPEAT_AFTER;
         next = scheduler.schedule(
                 () -> {
-                    var unused = renew();
+                    var _ = renew();
                 },
                 pause.toMillis(),
                 TimeUnit.MILLISECONDS);

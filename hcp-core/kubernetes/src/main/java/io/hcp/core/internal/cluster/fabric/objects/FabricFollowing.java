@@ -45,7 +45,7 @@ public final class FabricFollowing implements Following {
                 .map(kind -> informer(client, namespace, kind.getKey(), kind.getValue()))
                 .toList();
         informers.forEach(informer -> {
-            var unused = informer.start();
+            var _ = informer.start();
         });
     }
 

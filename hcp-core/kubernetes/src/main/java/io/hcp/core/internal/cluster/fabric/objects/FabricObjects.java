@@ -188,7 +188,7 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public void requireAccepted(ClusterObject fields) {
-        ClusterObject unused = applied(fields, sendDryRun(fields));
+        var _ = applied(fields, sendDryRun(fields));
     }
 
     private Reply sendDryRun(ClusterObject fields) {
@@ -233,7 +233,7 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public void deleteAsUser(ClusterObject object) {
-        Optional<ClusterObject> unused = delete(Permit.NONE, object, Map.of());
+        var _ = delete(Permit.NONE, object, Map.of());
     }
 
     private ClusterObject put(Supplier<Permit> permit, ClusterObject object, String suffix) {
@@ -255,8 +255,7 @@ public final class FabricObjects implements ClusterObjects {
 
     @Override
     public void end(Lease lease, ClusterObject pod, Duration grace) {
-        Optional<ClusterObject> unused =
-                delete(FabricLeases.check(lease), pod, Map.of("gracePeriodSeconds", grace.toSeconds()));
+        var _ = delete(FabricLeases.check(lease), pod, Map.of("gracePeriodSeconds", grace.toSeconds()));
     }
 
     private Optional<ClusterObject> delete(Permit permit, ClusterObject object, Map<String, Object> options) {
@@ -291,7 +290,7 @@ public final class FabricObjects implements ClusterObjects {
         // Ask for metadata only. Otherwise the response contains the deleted objects, including Secret data.
         String query = "?propagationPolicy=" + propagation + "&labelSelector=" + encoded(selector);
         Reply reply = rest.send("DELETE", path(kind, "") + query, null, METADATA_LIST, FabricLeases.check(lease));
-        ClusterObject unused = done(reply, "delete", kind, selector);
+        var _ = done(reply, "delete", kind, selector);
     }
 
     @Override
@@ -299,7 +298,7 @@ public final class FabricObjects implements ClusterObjects {
         String version = object.resourceVersion().orElseThrow(() -> neverRead(object));
         Reply reply = delete(FabricLeases.check(lease), path(object), Map.of("resourceVersion", version), Map.of());
         if (reply.code() != 404) {
-            ClusterObject unused = done(reply, "delete", object.kind(), object.name());
+            var _ = done(reply, "delete", object.kind(), object.name());
         }
     }
 
@@ -332,7 +331,7 @@ public final class FabricObjects implements ClusterObjects {
         if (reply.code() != 404 && reply.code() != 409) {
             // A pod with several PodDisruptionBudgets can never be evicted, so do not treat this 500 as transient.
             boolean several = reply.code() == 500 && reply.message().contains("more than one PodDisruptionBudget");
-            ClusterObject unused = done(several ? new Reply(422, reply.body()) : reply, "evict", Kind.POD, pod.name());
+            var _ = done(several ? new Reply(422, reply.body()) : reply, "evict", Kind.POD, pod.name());
         }
         return Optional.empty();
     }

@@ -163,6 +163,7 @@ final class SharedWatch {
         }
 
         /** Processes an event, and returns whether the object's state may have changed. */
+        @SuppressWarnings("ReferenceEquality") // RECHECK_EVENT is a sentinel.
         boolean handleEvent(Map<String, Object> event) {
             if (event == RECHECK_EVENT) {
                 return read();
@@ -262,7 +263,7 @@ final class SharedWatch {
             watch(watchNumber);
             return;
         }
-        var unused = source.present().whenComplete((version, failure) -> beginAnew(watchNumber, version));
+        var _ = source.present().whenComplete((version, failure) -> beginAnew(watchNumber, version));
     }
 
     /** Starts watching at a freshly fetched version. Waiters reread their objects, since earlier events are lost. */

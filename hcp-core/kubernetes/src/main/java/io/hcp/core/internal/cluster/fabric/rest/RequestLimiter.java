@@ -28,7 +28,7 @@ final class RequestLimiter {
     private record Waiting(long order, long number, CompletableFuture<Boolean> turn) {}
 
     private final PriorityQueue<Waiting> waiting =
-            new PriorityQueue<>(Comparator.comparingLong(Waiting::order).thenComparing(Waiting::number));
+            new PriorityQueue<>(Comparator.comparingLong(Waiting::order).thenComparingLong(Waiting::number));
     private int free = AT_A_TIME;
     private long numbers;
 
@@ -54,7 +54,7 @@ final class RequestLimiter {
             waiting.add(waiter);
         }
         try {
-            boolean unused = waiter.turn().get();
+            var _ = waiter.turn().get();
         } catch (InterruptedException e) {
             withdraw(waiter);
             Thread.currentThread().interrupt();

@@ -224,7 +224,7 @@ public final class Rest {
         CompletableFuture<HttpResponse<byte[]>> sent = http.sendAsync(request.build(), byte[].class);
         CompletableFuture<HttpResponse<byte[]>> answer = time.orTimeout(sent.thenApply(this::dated), limit);
         // Abort the HTTP request after a timeout or cancellation. This has no effect once the response has arrived.
-        var unused = answer.whenComplete((response, failure) -> sent.cancel(true));
+        var _ = answer.whenComplete((response, failure) -> sent.cancel(true));
         return answer;
     }
 
@@ -273,7 +273,7 @@ public final class Rest {
             buffers.forEach(lines::add);
             body.consume();
         });
-        var unused = reply.whenComplete((response, failure) -> {
+        var _ = reply.whenComplete((response, failure) -> {
             if (response == null) {
                 end.run();
                 return;
@@ -284,11 +284,11 @@ public final class Rest {
                 end.run();
                 return;
             }
-            var unusedEnd = response.body().done().whenComplete((done, broken) -> end.run());
+            var _ = response.body().done().whenComplete((done, broken) -> end.run());
             response.body().consume();
         });
         return () -> {
-            var unusedCancel = reply.thenAccept(response -> response.body().cancel());
+            var _ = reply.thenAccept(response -> response.body().cancel());
             reply.cancel(true);
         };
     }

@@ -25,7 +25,7 @@ public final class TimedSockets extends SSLSocketFactory implements AutoCloseabl
 
     public TimedSockets(SSLSocketFactory sockets, Duration limit) {
         this.sockets = sockets;
-        var unused = end.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(timeout -> {
+        var _ = end.orTimeout(limit.toMillis(), TimeUnit.MILLISECONDS).exceptionally(timeout -> {
             closeOpen();
             return null;
         });

@@ -42,7 +42,7 @@ record ComponentScrape(Pods.PodPort port, Clock clock) {
 
     InputStream read(Component component, TenantPki authorities) {
         CompletableFuture<Void> end = new CompletableFuture<Void>().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS);
-        var unused = end.whenComplete((done, late) -> port.close());
+        var _ = end.whenComplete((done, late) -> port.close());
         try {
             HttpURLConnection request = open(component, authorities);
             InputStream body = request.getInputStream();

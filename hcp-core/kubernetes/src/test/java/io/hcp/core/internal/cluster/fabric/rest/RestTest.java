@@ -86,7 +86,7 @@ class RestTest {
                     new ConfigBuilder(Config.empty()).withMasterUrl(master).build();
             try (KubernetesClient client =
                     new KubernetesClientBuilder().withConfig(config).build()) {
-                Reply unused = new Rest(client, Time.system()).get("/api/v1/namespaces");
+                var _ = new Rest(client, Time.system()).get("/api/v1/namespaces");
             }
         }
         proxy.stop(0);

@@ -117,7 +117,7 @@ class EndlessAnswersTest {
         for (int i = 0; i < 8; i++) {
             URI server = serve(true, HEADERS, chunk, Duration.ZERO);
             visits.execute(() -> {
-                var unused = connections.stored(server, tenant);
+                var _ = connections.stored(server, tenant);
                 most.accumulateAndGet(usedMemory(), Math::max);
             });
         }
