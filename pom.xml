@@ -49,6 +49,7 @@
     <micrometer.version>1.18.1</micrometer.version>
     <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
+    <vertx.version>5.2.5</vertx.version>
     <!-- Linux alone knows this option. In virtual machines it saves a tenth of the processor time. -->
     <test.jvm.memory>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm.memory>
     <!-- For JVMs that live for a minute: this takes a quarter less processor time. -->
@@ -97,7 +98,17 @@
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-core</artifactId>
-        <version>5.2.5</version>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-client</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-auth-common</artifactId>
+        <version>${vertx.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -129,16 +140,13 @@
         <artifactId>snakeyaml-engine</artifactId>
         <version>3.2</version>
       </dependency>
-      <!-- Not used by hcp itself: on JDK 25 vertx-core asks for an older one than the Kubernetes client. -->
+      <!-- Vert.x, the Kubernetes client and hcp-jackson get one version of Jackson 3. -->
       <dependency>
-        <groupId>tools.jackson.core</groupId>
-        <artifactId>jackson-core</artifactId>
+        <groupId>tools.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
         <version>3.3.1</version>
-      </dependency>
-      <dependency>
-        <groupId>tools.jackson.core</groupId>
-        <artifactId>jackson-databind</artifactId>
-        <version>3.3.1</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>

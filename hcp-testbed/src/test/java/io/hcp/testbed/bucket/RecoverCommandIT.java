@@ -112,6 +112,7 @@ class RecoverCommandIT {
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
+                "--enable-native-access=ALL-UNNAMED",
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",
                 Objects.requireNonNull(System.getProperty("java.class.path")),

@@ -52,7 +52,7 @@ public final class Terminal {
         export("TEST_CLASS_PATH", Jvm.classPath());
         Files.writeString(file("bin/hcp"), """
                 #!/bin/sh
-                exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.home="$HOME" -cp "$TEST_CLASS_PATH" io.hcp.cli.Hcp "$@"
+                exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -Duser.home="$HOME" -cp "$TEST_CLASS_PATH" io.hcp.cli.Hcp "$@"
                 """.formatted(System.getProperty("java.home")));
         run("chmod +x bin/hcp");
         return this;
