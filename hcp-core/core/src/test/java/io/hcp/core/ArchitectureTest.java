@@ -18,10 +18,12 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,6 +171,21 @@ class ArchitectureTest {
                 .should()
                 .callConstructorWhere(target(owner(assignableTo(Thread.class))))
                 .check(ALL);
+    }
+
+    /** The application can occupy the common pool, which has a single thread on two processors. */
+    @Test
+    void module_commonPool_isNotUsed() {
+        var withoutExecutor = DescribedPredicate.<JavaMethodCall>describe(
+                "a method that runs or completes in the common pool", call -> {
+                    var method = call.getTarget();
+                    return method.getOwner().getPackageName().startsWith("java.")
+                            && method.getName()
+                                    .matches(".*Async|onExit|parallel|parallelStream|commonPool|delayedExecutor")
+                            && method.getRawParameterTypes().stream()
+                                    .noneMatch(type -> type.isEquivalentTo(Executor.class));
+                });
+        noClasses().should().callMethodWhere(withoutExecutor).check(ALL);
     }
 
     @Test

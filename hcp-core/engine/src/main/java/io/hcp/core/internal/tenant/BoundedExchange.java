@@ -1,5 +1,6 @@
 package io.hcp.core.internal.tenant;
 
+import io.hcp.core.internal.threads.DaemonThreads;
 import io.hcp.core.internal.time.Time;
 import java.io.IOException;
 import java.net.URI;
@@ -8,8 +9,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -18,6 +20,8 @@ import java.util.concurrent.TimeoutException;
  * administrator can influence the responses, and the timeout of {@link HttpRequest} covers only the response headers.
  */
 public final class BoundedExchange {
+    private static final ThreadFactory THREADS = DaemonThreads.named("hcp-http-");
+
     private BoundedExchange() {}
 
     /**
@@ -27,7 +31,9 @@ public final class BoundedExchange {
      * @throws IOException if the response is not complete in time, or is too long
      */
     static HttpResponse<String> send(HttpClient client, HttpRequest request, Duration limit) throws IOException {
-        CompletableFuture<HttpResponse<String>> answer = client.sendAsync(request, headers -> new BoundedText());
+        // sendAsync completes in the common pool, where the application's own tasks can delay it for any time.
+        var answer = new FutureTask<>(() -> client.send(request, _ -> new BoundedText()));
+        THREADS.newThread(answer).start();
         try {
             return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
@@ -41,7 +47,7 @@ public final class BoundedExchange {
             Thread.currentThread().interrupt();
             throw Time.cancelled();
         } finally {
-            answer.cancel(true);
+            answer.cancel(true); // An interrupted send closes its connection.
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -64,6 +65,22 @@ class BoundedExchangeTest {
 
     @Test
     void read_answer_isWhole() throws IOException {
+        assertThat(read("/", LONG)).isEqualTo("begin");
+    }
+
+    @Test
+    void read_applicationOccupiesTheCommonPool_returnsTheBody() throws Exception {
+        int workers = ForkJoinPool.getCommonPoolParallelism();
+        CountDownLatch occupied = new CountDownLatch(workers);
+        for (int i = 0; i < workers; i++) {
+            var _ = ForkJoinPool.commonPool().submit(() -> {
+                occupied.countDown();
+                end.await();
+                return null;
+            });
+        }
+        occupied.await();
+
         assertThat(read("/", LONG)).isEqualTo("begin");
     }
 
