@@ -90,7 +90,8 @@ class LostClusterE2E {
                 installer.install();
             }
             CompletableFuture<Void> deleted = CompletableFuture.runAsync(
-                    () -> snapshotRestoreAndDelete(lost, bucket.folder("default"), directory.resolve("default")));
+                    () -> snapshotRestoreAndDelete(lost, bucket.folder("default"), directory.resolve("default")),
+                    Thread.ofPlatform()::start);
             List<Known> tenants = createTenants(lost, bucket, directory);
             deleted.join();
             UNDER.stop();

@@ -163,20 +163,24 @@ class SnapshotE2E {
 
     private double takeWhileOthersWrite() throws Exception {
         AtomicBoolean done = new AtomicBoolean();
-        CompletableFuture<Integer> writer = CompletableFuture.supplyAsync(() -> {
-            int writes = 0;
-            try (EtcdClient etcd = etcd()) {
-                Random own = new Random(8);
-                for (; !done.get(); writes++) {
-                    KeyValue changed = new KeyValue(
-                            Octets.utf8(PREFIX + "things/%06d".formatted(own.nextInt(2 * KEYS))), Octets.utf8("x"), 0);
-                    var _ = etcd.keys().put(List.of(changed));
-                }
-                return writes;
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        CompletableFuture<Integer> writer = CompletableFuture.supplyAsync(
+                () -> {
+                    int writes = 0;
+                    try (EtcdClient etcd = etcd()) {
+                        Random own = new Random(8);
+                        for (; !done.get(); writes++) {
+                            KeyValue changed = new KeyValue(
+                                    Octets.utf8(PREFIX + "things/%06d".formatted(own.nextInt(2 * KEYS))),
+                                    Octets.utf8("x"),
+                                    0);
+                            var _ = etcd.keys().put(List.of(changed));
+                        }
+                        return writes;
+                    } catch (Exception e) {
+                        throw new IllegalStateException(e);
+                    }
+                },
+                Thread.ofPlatform()::start);
         long begun = System.nanoTime();
         int exit = run("take", key.recipient());
         double seconds = seconds(begun);

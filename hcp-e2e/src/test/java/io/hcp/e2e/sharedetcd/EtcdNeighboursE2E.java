@@ -178,7 +178,7 @@ class EtcdNeighboursE2E {
      */
     private static void tellReported(HostedControlPlanes hcp) {
         CompletableFuture<TenantUsage> usage = CompletableFuture.supplyAsync(
-                () -> hcp.get("quiet").orElseThrow().usage(WINDOW));
+                () -> hcp.get("quiet").orElseThrow().usage(WINDOW), Thread.ofPlatform()::start);
         while (!usage.isDone()) {
             var _ = changes(hcp, "quiet");
         }

@@ -205,8 +205,8 @@ class HibernationE2E {
         ControlPlane waking = tenant.hcp().wake("acme");
         double api = secondsUntil(kubectl, begun, "get", "--raw=/readyz", "--request-timeout=1s");
         List<CompletableFuture<Double>> execs = tenant.pods().names().stream()
-                .map(web ->
-                        CompletableFuture.supplyAsync(() -> secondsUntil(kubectl, begun, "exec", web, "--", "true")))
+                .map(web -> CompletableFuture.supplyAsync(
+                        () -> secondsUntil(kubectl, begun, "exec", web, "--", "true"), Thread.ofPlatform()::start))
                 .toList();
         var _ = kubectl.run("run", "new", "--image=" + Image.BUSYBOX, "--", "sleep", "600")
                 .orThrow();

@@ -161,7 +161,7 @@ class ListenerTest {
         HostedControlPlanes hcp = InMemoryControlPlanes.open(machine, hearing);
         hcp.apply(ACME).awaitReady(SOON);
         hcp.delete(NAME).await(SOON);
-        CompletableFuture.runAsync(hcp::close).get(10, TimeUnit.MINUTES);
+        CompletableFuture.runAsync(hcp::close, Thread.ofPlatform()::start).get(10, TimeUnit.MINUTES);
 
         assertThat(hearing.received).containsExactly("started");
         assertThat(world.tenants()).isEmpty();

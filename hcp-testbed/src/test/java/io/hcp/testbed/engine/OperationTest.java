@@ -91,7 +91,7 @@ class OperationTest {
     @Test
     void operation_itsHolderClosed_isCancelled() throws Exception {
         Operation operation = begun();
-        CompletableFuture<Void> closing = CompletableFuture.runAsync(hcp::close);
+        CompletableFuture<Void> closing = CompletableFuture.runAsync(hcp::close, Thread.ofPlatform()::start);
 
         assertThat(failure(() -> operation.await(SOON)).kind()).isEqualTo(ErrorKind.CANCELLED);
         closing.get(10, TimeUnit.MINUTES);

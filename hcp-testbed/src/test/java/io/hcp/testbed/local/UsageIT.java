@@ -65,7 +65,8 @@ class UsageIT {
     private TenantUsage usageUnderLoad() {
         try (TenantConfigMaps maps = TenantConfigMaps.of(acme())) {
             var _ = maps.names(); // connects before the window begins
-            CompletableFuture<TenantUsage> measured = CompletableFuture.supplyAsync(() -> acme().usage(WINDOW));
+            CompletableFuture<TenantUsage> measured =
+                    CompletableFuture.supplyAsync(() -> acme().usage(WINDOW), Thread.ofPlatform()::start);
             while (!measured.isDone()) {
                 var _ = maps.names();
             }

@@ -39,7 +39,8 @@ class BusyDatabaseIT {
                 try (KineProcess other =
                         new KineProcess(server, acme.spec().tenantId().orElseThrow(), kine)) {
                     long created = other.write(COUNTER, "0", 0).getHeader().getRevision();
-                    CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> keepWriting(other, created));
+                    CompletableFuture<Void> writer =
+                            CompletableFuture.runAsync(() -> keepWriting(other, created), Thread.ofPlatform()::start);
                     try (TenantConfigMaps maps =
                             TenantConfigMaps.of(hcp.wake("acme").awaitReady(LIMIT))) {
                         maps.create("after");

@@ -88,7 +88,8 @@ class S3BucketBuilderTest {
     @Test
     void httpsProxy_httpsEndpoint_getsAConnectRequest() throws IOException {
         try (ServerSocket tunnel = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            CompletableFuture<String> request = CompletableFuture.supplyAsync(() -> refuse(tunnel));
+            CompletableFuture<String> request =
+                    CompletableFuture.supplyAsync(() -> refuse(tunnel), Thread.ofPlatform()::start);
 
             assertRefused(builder("HTTPS_PROXY", "https://objects.invalid", tunnel.getLocalPort()), "403");
 

@@ -170,12 +170,14 @@ class StatePublisherTest {
         publisher.subscribe(recorder);
         Flow.Subscription subscription = recorder.subscription();
         List<CompletableFuture<Void>> callers = IntStream.range(0, 4)
-                .mapToObj(caller -> CompletableFuture.runAsync(() -> {
-                    for (int round = 0; round < 2_000; round++) {
-                        change(round);
-                        subscription.request(1);
-                    }
-                }))
+                .mapToObj(caller -> CompletableFuture.runAsync(
+                        () -> {
+                            for (int round = 0; round < 2_000; round++) {
+                                change(round);
+                                subscription.request(1);
+                            }
+                        },
+                        Thread.ofPlatform()::start))
                 .toList();
         callers.forEach(CompletableFuture::join);
         end(0);

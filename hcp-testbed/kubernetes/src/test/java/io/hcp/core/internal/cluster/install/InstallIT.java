@@ -86,7 +86,8 @@ class InstallIT {
     @Order(2)
     void install_twoAtOnce_makeAllOnce() {
         CompletableFuture<Installation> other = CompletableFuture.supplyAsync(
-                () -> new Installer(new FabricInstallationObjects(client), Time.system()).install());
+                () -> new Installer(new FabricInstallationObjects(client), Time.system()).install(),
+                Thread.ofPlatform()::start);
         Installation mine = installer.install();
         Installation others = other.join();
 
