@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 record ReportedUpdates(Operation operation) implements Flow.Publisher<OperationUpdate> {
     @Override
     public void subscribe(Flow.Subscriber<? super OperationUpdate> subscriber) {
-        SubmissionPublisher<OperationUpdate> updates = new SubmissionPublisher<>();
+        var updates = new SubmissionPublisher<OperationUpdate>(Thread::startVirtualThread, Flow.defaultBufferSize());
         updates.subscribe(subscriber);
         CompletableFuture<Void> completion = operation.completion();
         if (!completion.isDone()) {

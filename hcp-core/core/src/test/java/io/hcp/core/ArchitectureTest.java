@@ -16,9 +16,10 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.net.http.HttpClient;
@@ -176,16 +177,19 @@ class ArchitectureTest {
     /** The application can occupy the common pool, which has a single thread on two processors. */
     @Test
     void module_commonPool_isNotUsed() {
-        var withoutExecutor = DescribedPredicate.<JavaMethodCall>describe(
-                "a method that runs or completes in the common pool", call -> {
-                    var method = call.getTarget();
-                    return method.getOwner().getPackageName().startsWith("java.")
-                            && method.getName()
-                                    .matches(".*Async|onExit|parallel|parallelStream|commonPool|delayedExecutor")
-                            && method.getRawParameterTypes().stream()
-                                    .noneMatch(type -> type.isEquivalentTo(Executor.class));
-                });
-        noClasses().should().callMethodWhere(withoutExecutor).check(ALL);
+        noClasses()
+                .should()
+                .accessTargetWhere(
+                        DescribedPredicate.describe("it uses the common pool", ArchitectureTest::usesCommonPool))
+                .check(ALL);
+    }
+
+    private static boolean usesCommonPool(JavaAccess<?> access) {
+        return access.getTarget() instanceof CodeUnitAccessTarget target
+                && target.getFullName()
+                        .matches(
+                                "java\\..*(Async|onExit|parallel|parallelStream|commonPool|delayedExecutor|SubmissionPublisher.<init>)\\(.*")
+                && target.getRawParameterTypes().stream().noneMatch(type -> type.isEquivalentTo(Executor.class));
     }
 
     @Test

@@ -101,6 +101,7 @@ class LostClusterE2E {
             List<String> command = List.of(
                     System.getProperty("java.home") + "/bin/java",
                     "-XX:TieredStopAtLevel=1",
+                    "--enable-native-access=ALL-UNNAMED",
                     "-Djava.io.tmpdir=" + directory,
                     "-cp",
                     Jvm.classPath(),

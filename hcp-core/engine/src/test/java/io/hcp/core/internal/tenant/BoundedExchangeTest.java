@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import io.hcp.api.error.ErrorKind;
+import io.hcp.api.error.HcpException;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -13,6 +15,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -22,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +106,32 @@ class BoundedExchangeTest {
                 assertThat(body.get()).isEqualTo("ok");
                 connection.setSoTimeout(10_000); // An open client would drop its idle connection after 30 seconds.
                 assertThat(request.read()).isEqualTo(-1);
+            }
+        }
+    }
+
+    @Test
+    void send_callerIsInterrupted_closesTheConnectionOfAClientThatStaysOpen() throws Exception {
+        try (var client = HttpClient.newHttpClient();
+                var listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + listener.getLocalPort()))
+                    .build();
+            var response = new FutureTask<>(() -> BoundedExchange.send(client, request, LONG));
+            Thread caller = Thread.ofPlatform().start(response);
+            try (Socket connection = listener.accept()) {
+                var received =
+                        new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+                assertThat(received.lines().takeWhile(line -> !line.isEmpty())).contains("GET / HTTP/1.1");
+
+                caller.interrupt();
+
+                assertThatThrownBy(response::get)
+                        .cause()
+                        .isInstanceOfSatisfying(
+                                HcpException.class,
+                                failure -> assertThat(failure.kind()).isEqualTo(ErrorKind.CANCELLED));
+                connection.setSoTimeout(Math.toIntExact(LONG.toMillis()));
+                assertThat(received.read()).isEqualTo(-1);
             }
         }
     }
