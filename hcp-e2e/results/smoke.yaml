@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "4a16f373"
-inputs: "4ce4b700e33ad942"
-date: "2027-01-05"
+commit: "2629ac09"
+inputs: "f581482be6c9766b"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 276
+seconds: 811
 figures:
-- "during the rollout, 0 of 441 requests failed on new connections and 0 of 441 on\
-  \ long-lived ones (3 declined and sent again)"
-- "all 46 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 482 requests failed on new connections and 0 of 482 on\
+  \ long-lived ones (2 declined and sent again)"
+- "all 50 acknowledged writes were stored and reached all watches"
 problems: []
