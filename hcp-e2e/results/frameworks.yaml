@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "0901487d"
-inputs: "2f3afb0006672344"
-date: "2027-01-06"
+commit: "2495049e"
+inputs: "5516dce3bb62c506"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 282
+seconds: 339
 figures:
-- "a tenant was ready after 7 s (Maven), 7 s (Gradle), 8 s (Quarkus, killed and restarted\
-  \ during the creation)"
+- "a tenant was ready after 10 s (Maven), 7 s (Gradle), 11 s (Quarkus, killed and\
+  \ restarted during the creation)"
 problems: []
