@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "78e9179b"
-inputs: "855329a32b4a4f6a"
-date: "2027-01-06"
+commit: "7ac31909"
+inputs: "94ba99cb3af58212"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 80
+seconds: 81
 figures:
 - "6 pods were kept through an upgrade and a downgrade of the library; 8 deleted or\
   \ edited objects were repaired"
