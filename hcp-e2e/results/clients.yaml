@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "728a05e7"
-inputs: "dbe3a2939069ced2"
-date: "2027-01-05"
+commit: "158a40e1"
+inputs: "2d04d334f7630964"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 280
+seconds: 318
 figures:
-- "5 combinations of framework and client pass the contract suite"
+- "6 combinations of framework and client pass the contract suite"
 problems: []
