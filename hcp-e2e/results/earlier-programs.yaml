@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "eea50410"
-inputs: "8d67d551ff51d2e6"
-date: "2027-01-05"
+commit: "6709ff4a"
+inputs: "57de1ce31e829550"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 458
+seconds: 450
 figures:
 - "12 example programs and documentation snippets ran unchanged"
 problems: []
