@@ -1,16 +1,13 @@
 ---
-outcome: "FAILED"
-commit: "6325de0c"
-inputs: "ac670af130f56bfb"
-date: "2027-01-05"
+outcome: "PASSED"
+commit: "cc615d4e"
+inputs: "5efd1d34f6674277"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 259
+seconds: 946
 figures:
-- "an etcd with 3 members and a 64 MiB quota was full after 124 objects, and the status\
+- "an etcd with 3 members and a 64 MiB quota was full after 122 objects, and the status\
   \ reported it; writes succeeded again 7 s after the objects were deleted and, when\
-  \ it was full again, 35 s after the quota was raised to 128 MiB; for reads, 260\
-  \ of 2328 requests failed on new connections and 0 of 2328 on long-lived ones"
-problems:
-- "Failed: `etcdIsFull`: Expecting empty but was: [\"NEW connection, second 63.6:\
-  \ java.util.concurrent.TimeoutException\", \"NEW connection, second 63.7: java.util.concurrent.TimeoutException\"\
-  , \"NEW connection, second 63.8: java..."
+  \ it was full again, 34 s after the quota was raised to 128 MiB; for reads, 0 of\
+  \ 2019 requests failed on new connections and 0 of 2019 on long-lived ones"
+problems: []
