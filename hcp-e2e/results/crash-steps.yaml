@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "e124b25e"
-inputs: "32e1d88aeefe21c8"
-date: "2027-01-06"
+commit: "4a87308a"
+inputs: "7fffe609e92f8693"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 80
+seconds: 77
 figures:
 - "14 kinds of step were interrupted by 28 kills; the next JVM always resumed with\
   \ the same CA and data, and no process was orphaned"

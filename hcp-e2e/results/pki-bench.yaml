@@ -1,13 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "e35f5eee"
-inputs: "eb5476663d5f2eb2"
-date: "2027-01-06"
+commit: "4a87308a"
+inputs: "77353c97011ec0a4"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 50
+seconds: 47
 figures:
-- "RSA-2048 certificates took 0.52 times as long as openssl generating only the keys,\
-  \ and 1.91 times as long as kubeadm"
-- "ECDSA-P256 certificates took 0.39 times as long as openssl generating only the\
-  \ keys (1.07 without openssl's startup time), and 0.74 times as long as kubeadm"
+- "RSA-2048 certificates took 0.43 times as long as openssl generating only the keys,\
+  \ and 1.76 times as long as kubeadm"
+- "ECDSA-P256 certificates took 0.27 times as long as openssl generating only the\
+  \ keys (0.73 without openssl's startup time), and 0.51 times as long as kubeadm"
 problems: []

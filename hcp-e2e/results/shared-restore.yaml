@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "2351be00"
-inputs: "e5a55483d7c18f38"
-date: "2027-01-06"
+commit: "4a87308a"
+inputs: "84caa3372c047ebd"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 98
+seconds: 81
 figures:
-- "restoring one tenant's 1000 objects in an etcd with 3 members took 9 s; 2 other\
-  \ tenants made 1232 writes meanwhile, and none failed or was lost; a snapshot of\
+- "restoring one tenant's 1000 objects in an etcd with 3 members took 7 s; 2 other\
+  \ tenants made 1276 writes meanwhile, and none failed or was lost; a snapshot of\
   \ the whole etcd was uploaded, downloaded and verified"
 problems: []
