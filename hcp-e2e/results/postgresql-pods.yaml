@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "3746ae91"
-inputs: "ed346375afea843d"
-date: "2027-01-05"
+commit: "5675ed32"
+inputs: "384220683d22a378"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 202
+seconds: 198
 figures:
-- "all 20,015 writes were visible in the next list through another replica, at 181\
-  \ writes/s; the slowest list took 927 ms; 196 calls were retried; the database crashed\
+- "all 20,015 writes were visible in the next list through another replica, at 124\
+  \ writes/s; the slowest list took 824 ms; 134 calls were retried; the database crashed\
   \ twice during the run"
 problems: []
