@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "2f4f931d"
-inputs: "feef13c621c5f74c"
-date: "2027-01-06"
+commit: "0e84359a"
+inputs: "8d254524d44cbfd1"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 75
+seconds: 73
 figures:
 - "7 manifest changes were reconciled automatically; status and events matched the\
   \ golden file, and no event was duplicated"
