@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "c35abeb7"
-inputs: "b65590003c8f986e"
-date: "2027-01-06"
+commit: "83f0427f"
+inputs: "4837a81115160bc7"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 195
+seconds: 206
 figures:
-- "100000 keys were saved and restored with a 64 MB heap at 3633 keys/s, 3.2 times\
+- "100000 keys were saved and restored with a 64 MB heap at 3381 keys/s, 3.2 times\
   \ the speed of `etcdctl make-mirror`; a restore finished after 5 kills"
 problems: []
