@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "2629ac09"
-inputs: "f581482be6c9766b"
+commit: "005b0bb5"
+inputs: "a1ac0753e638a961"
 date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 811
+seconds: 344
 figures:
-- "during the rollout, 0 of 482 requests failed on new connections and 0 of 482 on\
-  \ long-lived ones (2 declined and sent again)"
-- "all 50 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 421 requests failed on new connections and 0 of 422 on\
+  \ long-lived ones (1 declined and sent again)"
+- "all 44 acknowledged writes were stored and reached all watches"
 problems: []
