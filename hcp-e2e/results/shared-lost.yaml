@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "4a87308a"
-inputs: "9f6d7c6b76f6908c"
+commit: "c479568b"
+inputs: "db3aa505f6cdcc35"
 date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 31
+seconds: 29
 figures:
-- "3 tenants on an etcd with 3 members served again 5.2 s after the restore began,\
+- "3 tenants on an etcd with 3 members served again 4.2 s after the restore began,\
   \ each with its 200 objects; earlier watches got 410 Gone, which makes clients list\
   \ again"
 problems: []

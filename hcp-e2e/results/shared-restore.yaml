@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "4a87308a"
-inputs: "84caa3372c047ebd"
+commit: "c479568b"
+inputs: "eed866319ed4c3e8"
 date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 81
+seconds: 29
 figures:
 - "restoring one tenant's 1000 objects in an etcd with 3 members took 7 s; 2 other\
-  \ tenants made 1276 writes meanwhile, and none failed or was lost; a snapshot of\
+  \ tenants made 1615 writes meanwhile, and none failed or was lost; a snapshot of\
   \ the whole etcd was uploaded, downloaded and verified"
 problems: []
