@@ -1,7 +1,7 @@
 ---
 outcome: "PASSED"
-commit: "4a87308a"
-inputs: "7fffe609e92f8693"
+commit: "9c33585e"
+inputs: "c9ddf49348418432"
 date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
 seconds: 77
