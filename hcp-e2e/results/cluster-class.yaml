@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "85efe91d"
-inputs: "f1fe840f5fade489"
-date: "2027-01-05"
+commit: "ff34dad0"
+inputs: "740c9bc714e14bf2"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 292
+seconds: 774
 figures:
 - "the topology scaled the workers and upgraded 1.35.4 to 1.36.3, and a MachineHealthCheck\
   \ replaced a killed machine"
