@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "7ac31909"
-inputs: "94ba99cb3af58212"
+commit: "6617aa6e"
+inputs: "75d4efa892960fdc"
 date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 81
+seconds: 75
 figures:
 - "6 pods were kept through an upgrade and a downgrade of the library; 8 deleted or\
   \ edited objects were repaired"
