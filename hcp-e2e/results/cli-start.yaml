@@ -1,12 +1,11 @@
 ---
-outcome: "MISSED_GOAL"
-commit: "353e83b5"
-inputs: "e279127ddbce87b2"
+outcome: "PASSED"
+commit: "2b89235f"
+inputs: "8e98d9ab5671f02f"
 date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 85
+seconds: 44
 figures:
-- "`hcp get` takes 1.90 s, 15.9 times as long as `kubectl get`, and 6.9 s the first\
-  \ time; `hcp --help` takes 0.52 s"
-problems:
-- "`cli-start.goal-get-seconds` is 1.90, the goal is 1.5"
+- "`hcp get` takes 1.37 s, 18.1 times as long as `kubectl get`, and 4.7 s the first\
+  \ time; `hcp --help` takes 0.38 s"
+problems: []
