@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "432cbefe"
-inputs: "aa4e3a2bf6b01a7e"
-date: "2027-01-06"
+commit: "f010ef71"
+inputs: "67df486f27d06f40"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 92
+seconds: 100
 figures:
-- "deleting a tenant took 0.99 times as long as killing its pods"
+- "deleting a tenant took 0.90 times as long as killing its pods"
 problems: []
