@@ -1,14 +1,14 @@
 ---
 outcome: "PASSED"
-commit: "60d03947"
-inputs: "aa037540c419370c"
-date: "2027-01-06"
+commit: "e2ede5b6"
+inputs: "ca80642fd3938642"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 103
+seconds: 101
 figures:
 - "1767 runs, each killed at a different write, reached the same state as a run without\
   \ a kill"
-- "560 random histories with 557 killed JVMs reached the expected state"
-- "2221 runs, each with one injected fault, reached the same state as a run without\
+- "560 random histories with 581 killed JVMs reached the expected state"
+- "2241 runs, each with one injected fault, reached the same state as a run without\
   \ faults"
 problems: []
