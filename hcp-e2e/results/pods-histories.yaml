@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "df2b6515"
-inputs: "9a354c45d4a43bc4"
-date: "2027-01-05"
+commit: "faced212"
+inputs: "8d3326a461167a3f"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 111
+seconds: 146
 figures:
 - "finishing and rolling back a rotation were both checked after a kill at each of\
   \ 136 writes"
