@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "a28869d3"
-inputs: "b80e5af77467f5ab"
-date: "2027-01-06"
+commit: "d5ea3ff8"
+inputs: "f4d5ed9c43f38439"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 144
+seconds: 149
 figures:
-- "0 of 2927 requests failed on new connections and 0 of 976 on long-lived ones (3\
+- "0 of 3317 requests failed on new connections and 0 of 1106 on long-lived ones (3\
   \ declined and sent again)"
 problems: []
