@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "7c4d6a25"
-inputs: "3b384a2517f73f53"
-date: "2027-01-05"
+commit: "59a4e473"
+inputs: "ee15e72dc4c46ec2"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 157
+seconds: 192
 figures:
-- "during the outage, 0 of 1222 requests failed on new connections and 0 of 1222 on\
+- "during the outage, 0 of 1252 requests failed on new connections and 0 of 1252 on\
   \ long-lived ones"
 problems: []
