@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "5675ed32"
-inputs: "384220683d22a378"
+commit: "d8676543"
+inputs: "8ab51ad7babc1698"
 date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 198
+seconds: 705
 figures:
-- "all 20,015 writes were visible in the next list through another replica, at 124\
-  \ writes/s; the slowest list took 824 ms; 134 calls were retried; the database crashed\
+- "all 20,015 writes were visible in the next list through another replica, at 35\
+  \ writes/s; the slowest list took 3142 ms; 91 calls were retried; the database crashed\
   \ twice during the run"
 problems: []

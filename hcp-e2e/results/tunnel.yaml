@@ -1,12 +1,15 @@
 ---
-outcome: "PASSED"
-commit: "e955dcc4"
-inputs: "d30a69dd3a080552"
-date: "2027-01-06"
+outcome: "FAILED"
+commit: "d8676543"
+inputs: "2b232558f6dd1291"
+date: "2027-01-08"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 230
+seconds: 289
 figures:
-- "2 nodes started, joined and became ready in 6.9 s"
-- "during a rollout of 3 replicas, 0 calls to the nodes failed"
+- "2 nodes started, joined and became ready in 23.9 s"
+- "during a rollout of 3 replicas, 288 calls to the nodes failed"
 - "0 packets to the nodes bypassed Konnectivity"
-problems: []
+problems:
+- "Failed: `controlPlaneRolled_callsToNodes_succeed`: Expected size: 0 but was: 288\
+  \ in: [\"exec after 3.5 s: java.util.concurrent.TimeoutException\", \"exec after\
+  \ 3.7 s: java.util.concurrent.TimeoutException\", \"exec after 4.1 s: java.util.concurrent.Timeout..."
