@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "dec9ac83"
-inputs: "a530bf146627bb39"
-date: "2027-01-05"
+commit: "d9124e1a"
+inputs: "53a23abed0f90077"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 334
+seconds: 341
 figures:
-- "after 8 kills the move finished, with all 903 acknowledged writes"
+- "after 8 kills the move finished, with all 983 acknowledged writes"
 problems: []

@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "7b558887"
-inputs: "4032dc9ffd2f92a8"
-date: "2027-01-05"
+commit: "d9124e1a"
+inputs: "67332c1b6ca9cbc1"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 243
+seconds: 673
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\

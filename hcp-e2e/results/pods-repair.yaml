@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "c67270db"
-inputs: "9f19909213b469d5"
-date: "2027-01-05"
+commit: "d9124e1a"
+inputs: "f35d4460c881029f"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 347
+seconds: 326
 figures:
 - "13 objects were repaired after an edit, and 13 after their deletion; 4 Secrets\
   \ with keys refuse edits, and block the tenant with a remedy when they are deleted"
