@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "9d783782"
-inputs: "2de4ba027b0aa4b1"
-date: "2027-01-06"
+commit: "ddd008d8"
+inputs: "b781679d45e9ad9b"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 193
+seconds: 178
 figures:
-- "0 of 154 Secrets that were created during a rollout are unencrypted in etcd"
-- "0 of 48 observed pod specs name the other tenant's CA Secret"
+- "0 of 182 Secrets that were created during a rollout are unencrypted in etcd"
+- "0 of 38 observed pod specs name the other tenant's CA Secret"
 problems: []
