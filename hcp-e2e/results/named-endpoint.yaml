@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "aa5d79e3"
-inputs: "6b03490c2bb9887b"
-date: "2027-01-05"
+commit: "229c3342"
+inputs: "8f9cf9f31aebd24f"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 198
+seconds: 153
 figures:
 - "2 nodes joined the tenant at https://acme.lb.example.com:6443, and `exec` worked;\
-  \ the nodes' API proxies reconnected 4.4 s after the host name moved to a new address"
+  \ the nodes' API proxies reconnected 3.5 s after the host name moved to a new address"
 problems: []
