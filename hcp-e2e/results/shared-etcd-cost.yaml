@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "85611e8c"
-inputs: "d0a705af60a0c499"
-date: "2027-01-05"
+commit: "3201df42"
+inputs: "7dd4cedc23a9960c"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 251
+seconds: 269
 figures:
-- "per idle tenant, a shared etcd used 5.6 mCPU and 18.6 MiB, and a dedicated etcd\
-  \ 14.7 mCPU and 48.8 MiB"
+- "per idle tenant, a shared etcd used 5.1 mCPU and 19.2 MiB, and a dedicated etcd\
+  \ 14.8 mCPU and 49.5 MiB"
 problems: []
