@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "94032eb8"
-inputs: "2a4249bf0bed6f29"
-date: "2027-01-06"
+commit: "2d6a570f"
+inputs: "c6a1163e4b0709f5"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 344
+seconds: 16
 figures:
 - "a tenant became ready as uid 65534, and left no process behind"
 problems: []
