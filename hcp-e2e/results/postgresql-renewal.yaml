@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "91475055"
-inputs: "6e294193f821c599"
-date: "2027-01-05"
+commit: "660ad0ec"
+inputs: "d5cf252c8fd8f0de"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 354
+seconds: 405
 figures:
-- "during 3 renewals on 3 replicas, 0 of 6254 requests failed on new connections and\
-  \ 0 of 3127 on long-lived ones"
+- "during 3 renewals on 3 replicas, 0 of 6060 requests failed on new connections and\
+  \ 0 of 3030 on long-lived ones"
 problems: []
