@@ -1,15 +1,12 @@
 ---
-outcome: "FAILED"
-commit: "df2a121d"
+outcome: "PASSED"
+commit: "8b3236cd"
 inputs: "a1ac0753e638a961"
 date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 934
+seconds: 372
 figures:
-- "during the rollout, 29 of 1303 requests failed on new connections and 70 of 1303\
-  \ on long-lived ones (3 declined and sent again)"
-problems:
-- "Failed: `tenant_fromInstallationToDeletion_works`: Expecting empty but was: [\"\
-  NEW connection, second 60.1: java.io.IOException: the connection was closed\", \"\
-  NEW connection, second 58.8: java.io.IOException: java.net.SocketException: Connection\
-  \ reset\",..."
+- "during the rollout, 0 of 982 requests failed on new connections and 0 of 982 on\
+  \ long-lived ones (4 declined and sent again)"
+- "all 100 acknowledged writes were stored and reached all watches"
+problems: []
