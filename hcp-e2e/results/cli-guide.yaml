@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "7939f024"
-inputs: "343538ad616340dc"
-date: "2027-01-05"
+commit: "96ec5fb7"
+inputs: "2f8db1ce83697bf2"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 371
+seconds: 867
 figures:
 - "all commands worked; the 66 files of two support bundles have none of the run's\
   \ 675 secrets"
