@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "f1dbafdd"
-inputs: "623114ebf0361a0e"
-date: "2027-01-08"
+commit: "cebcc5e9"
+inputs: "a8bad0511ee13cf9"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 260
+seconds: 419
 figures:
-- "the page showed its tenant ready after 11 s; its kubeconfig worked until it was\
-  \ revoked; the application's tests took 10 s"
+- "the page showed its tenant ready after 22 s; its kubeconfig worked until it was\
+  \ revoked; the application's tests took 11 s"
 problems: []
