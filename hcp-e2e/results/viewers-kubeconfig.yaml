@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "759e2845"
-inputs: "486d6c773b7d4d21"
-date: "2027-01-05"
+commit: "dfa16453"
+inputs: "67d630760d78526b"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 609
+seconds: 610
 figures:
 - "the user could list pods, but not list Secrets or delete a ConfigMap; the kubeconfig\
-  \ was rejected after 600 s"
+  \ was rejected after 601 s"
 problems: []
