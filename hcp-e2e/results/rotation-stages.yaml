@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "ce202082"
-inputs: "bbfc375bde5547b6"
-date: "2027-01-05"
+commit: "4d8e3070"
+inputs: "29d7607c4d1667c0"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 531
+seconds: 649
 figures:
 - "a rotation was rolled back at stage Requested, and after SIGKILL at Distributing,\
   \ Distributed, Issuing and Issued; the original kubeconfig still worked"
