@@ -230,4 +230,20 @@ class FoundInterruptionsTest {
                                 "1306634423,ADOPTED,SNAPSHOT,APPLY:5788:1000,KUBECTL_EDIT_OBJECT:1485:300,CHANGE_FEATURE:8381:8000,CHANGE_FEATURE:7664:0,KUBECTL_APPLY:5344:3000,RESTART_CONTAINER:3908:3000,TENANT_FROM_BACKUP:8137:0,CHANGE_DATA_STORE:6013:8000,KUBECTL_APPLY:3591:300,KUBECTL_APPLY:6786:3000,FAULT:1096:20000,UPDATE:8116:8000,DELETE:7967:300"))
                 .containsSubsequence("KUBECTL_APPLY encryption", "DELETE");
     }
+
+    @Test
+    @Tag("remedy")
+    void deletion_retainIsSetAfterTheFinalSnapshotAndTheCaIsDeleted_asksToFinishTheDeletion() {
+        assertThat(
+                        run(
+                                "-782393684,THREE_MEMBERS,SNAPSHOT,ENCRYPT:0:20000,CHANGE_FEATURE:8900:60000,SET_CLOCK:9490:20000,CONTROL_ROTATION:1383:20000,ROTATE:9632:8000,DELETE:3012:300,FAULT:4792:3000,APPLY:1629:0,KUBECTL_APPLY:8338:3000"))
+                .containsSubsequence("APPLY RETAIN", "remedy: finish the deletion");
+    }
+
+    @Test
+    @Tag("remedy")
+    void deletion_retainIsSetAfterPolicyDeleteHasDeletedTheCa_asksToFinishTheDeletion() {
+        assertThat(run("1,THREE_MEMBERS,DELETE,FAULT:58:0,DELETE:0:3000,KUBECTL_APPLY:12:3000"))
+                .containsSubsequence("KUBECTL_APPLY RETAIN", "remedy: finish the deletion");
+    }
 }

@@ -367,6 +367,11 @@ final class Model {
         }
     }
 
+    /** Whether an earlier policy of the current deletion has already allowed the library to delete the data. */
+    boolean isTooLateToRetain() {
+        return policies.contains("Delete") || (policies.contains("Snapshot") && isInASnapshot());
+    }
+
     private boolean isInASnapshot() {
         return snapshots.all().stream().anyMatch(last -> last.values().containsAll(acknowledged));
     }

@@ -69,6 +69,11 @@ record Remedies(UnderWorld world, Actions actions, Model model, SnapshotFiles sn
             administrator.update(tenant.with(policy, "spec", "lifecycle", "deletionPolicy"));
             return Optional.of("policy " + policy + " for a tenant that never had data");
         }
+        if (problem.matches("(?s).*cannot be retained without.*deletionPolicy to Delete.*")
+                && model.isTooLateToRetain()) {
+            administrator.update(tenant.with("Delete", "spec", "lifecycle", "deletionPolicy"));
+            return Optional.of("finish the deletion");
+        }
         if (problem.contains("kubectl annotate tcp acme " + UpgradeState.ANNOTATION + "-")) {
             administrator.update(tenant.withAnnotation(UpgradeState.ANNOTATION, null));
             return Optional.of("try the release again");
