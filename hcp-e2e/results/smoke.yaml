@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "6685e402"
+commit: "f7ee40dd"
 inputs: "a1ac0753e638a961"
 date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 937
+seconds: 291
 figures:
-- "during the rollout, 0 of 541 requests failed on new connections and 0 of 541 on\
-  \ long-lived ones (3 declined and sent again)"
-- "all 56 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 442 requests failed on new connections and 0 of 442 on\
+  \ long-lived ones (1 declined and sent again)"
+- "all 46 acknowledged writes were stored and reached all watches"
 problems: []
