@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "2495049e"
-inputs: "5516dce3bb62c506"
-date: "2027-01-08"
+commit: "edbb3a8f"
+inputs: "00fe9dba72ec22b7"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 339
+seconds: 407
 figures:
-- "a tenant was ready after 10 s (Maven), 7 s (Gradle), 11 s (Quarkus, killed and\
+- "a tenant was ready after 11 s (Maven), 9 s (Gradle), 11 s (Quarkus, killed and\
   \ restarted during the creation)"
 problems: []
