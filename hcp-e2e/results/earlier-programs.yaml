@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "6709ff4a"
-inputs: "57de1ce31e829550"
-date: "2027-01-08"
+commit: "8e7a040f"
+inputs: "c46249d3ba741c98"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 450
+seconds: 542
 figures:
 - "12 example programs and documentation snippets ran unchanged"
 problems: []
