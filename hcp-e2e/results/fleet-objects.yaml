@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "f17f552e"
-inputs: "5a8171d3f45f30e3"
-date: "2027-01-05"
+commit: "8ba15a56"
+inputs: "987fc13526fa9978"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 570
+seconds: 1090
 figures:
 - "the operator adopted the tenant, handed it back unchanged, and adopted and confirmed\
   \ it"
