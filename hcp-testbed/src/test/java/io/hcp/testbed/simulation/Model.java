@@ -355,7 +355,7 @@ final class Model {
             forget();
             mayHaveLostData |= policies.size() > 1; // the policy was changed too late
         }
-        if (policies.contains("Snapshot") && policy.equals(Optional.of("Retain")) && isInASnapshot()) {
+        if (policy.equals(Optional.of("Retain")) && isTooLateToRetain()) {
             mayHaveLostData = true; // the policy was changed too late
         }
         if (deleting.isEmpty()) {
