@@ -1,14 +1,14 @@
 ---
 outcome: "PASSED"
-commit: "a8f92d6a"
-inputs: "0f064425c74712a5"
-date: "2027-01-05"
+commit: "bfd162d9"
+inputs: "acfe729070e7355d"
+date: "2027-01-09"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 503
+seconds: 574
 figures:
 - "the isolation suite passed with 94 attempts"
-- "5 tenants lost none of 15859 acknowledged writes while a member was killed, a volume\
+- "5 tenants lost none of 9284 acknowledged writes while a member was killed, a volume\
   \ was deleted and the certificates were renewed"
-- "53 s after a TenantOperation asked for a restore, all tenants had exactly the 15904\
+- "89 s after a TenantOperation asked for a restore, all tenants had exactly the 9335\
   \ ConfigMaps of the snapshot, and earlier watches got 410 Gone"
 problems: []
