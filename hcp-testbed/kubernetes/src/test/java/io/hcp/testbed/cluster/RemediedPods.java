@@ -122,6 +122,10 @@ public abstract class RemediedPods {
         outside((objects, lease) -> objects.replace(lease, change.apply(object(id))));
     }
 
+    protected void setDeletionPolicy(String policy) {
+        edit(OWN, resource -> resource.with(policy, "spec", "lifecycle", "deletionPolicy"));
+    }
+
     protected void editStatus(UnaryOperator<ClusterObject> change) {
         outside((objects, lease) -> objects.replaceStatus(lease, change.apply(object(OWN))));
     }

@@ -42,7 +42,7 @@ class PodsLostPolicyTest extends RemediedPods {
         assertThat(refused(ErrorKind.BLOCKED, this::delete)).contains("deletionPolicy Delete");
         assertThat(world.objects()).containsKeys(CLAIM + 0, "Secret acme-ca");
 
-        edit(OWN, tenant -> tenant.with("Delete", "spec", "lifecycle", "deletionPolicy"));
+        setDeletionPolicy("Delete");
         delete();
         assertThat(world.objects()).isEmpty();
     }

@@ -42,7 +42,7 @@ class PodsNamespaceRemediesTest extends RemediedPods {
                 .filter(object ->
                         List.of(Kind.TENANT, Kind.SECRET, Kind.VOLUME_CLAIM).contains(object.kind()))
                 .toList();
-        edit(OWN, resource -> resource.with("Delete", "spec", "lifecycle", "deletionPolicy"));
+        setDeletionPolicy("Delete");
         delete();
         assertThat(world.objects()).isEmpty();
 

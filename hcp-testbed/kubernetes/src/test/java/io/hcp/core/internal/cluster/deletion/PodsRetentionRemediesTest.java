@@ -33,7 +33,7 @@ class PodsRetentionRemediesTest extends RemediedPods {
     @Test
     void retain_killedDeletionRemovedTheCaAndUserRestoresIt_keepsTheData() {
         ClusterObject backup = killDeletionAfterTheCa();
-        setPolicy("Retain");
+        setDeletionPolicy("Retain");
 
         assertThat(refused(ErrorKind.PKI_DAMAGED, this::delete)).startsWith("restore the Secret from a backup");
         bringBack(backup);
@@ -48,7 +48,7 @@ class PodsRetentionRemediesTest extends RemediedPods {
 
         assertThat(refused(ErrorKind.PKI_DAMAGED, this::delete))
                 .endsWith("set spec.lifecycle.deletionPolicy to Delete");
-        setPolicy("Delete");
+        setDeletionPolicy("Delete");
         delete();
 
         assertThat(world.objects()).isEmpty();
@@ -68,10 +68,6 @@ class PodsRetentionRemediesTest extends RemediedPods {
                 return ca;
             }
         }
-    }
-
-    private void setPolicy(String policy) {
-        edit(OWN, resource -> resource.with(policy, "spec", "lifecycle", "deletionPolicy"));
     }
 
     private void assertIsRetainedAndReturns() {

@@ -245,7 +245,7 @@ class PodsVolumeRemediesTest extends RemediedPods {
     @Test
     void lastSnapshot_withoutVolumes_isGivenUpForWhatIsRetained() {
         assertThat(refusedDeletionWithoutVolumes()).contains("set spec.lifecycle.deletionPolicy to Retain");
-        edit(OWN, resource -> resource.with("Retain", "spec", "lifecycle", "deletionPolicy"));
+        setDeletionPolicy("Retain");
         delete();
         restoreVolumes();
         apply(ACME);

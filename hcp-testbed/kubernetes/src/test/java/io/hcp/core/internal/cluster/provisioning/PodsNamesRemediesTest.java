@@ -100,10 +100,10 @@ class PodsNamesRemediesTest extends RemediedPods {
     @Test
     void lastSnapshot_withoutRecipient_isTakenOrTheDataIsRetained() {
         create(ACME);
-        edit(OWN, resource -> resource.with("Snapshot", "spec", "lifecycle", "deletionPolicy"));
+        setDeletionPolicy("Snapshot");
 
         assertThat(refused(ErrorKind.BLOCKED, this::delete)).endsWith("or set deletionPolicy to Retain");
-        edit(OWN, resource -> resource.with("Retain", "spec", "lifecycle", "deletionPolicy"));
+        setDeletionPolicy("Retain");
 
         delete();
         apply(ACME);
