@@ -2,6 +2,7 @@ package io.hcp.testbed.postgresql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static org.awaitility.Awaitility.await;
 
 import io.hcp.api.error.ErrorKind;
 import io.hcp.api.error.HcpException;
@@ -14,6 +15,10 @@ import io.hcp.api.postgresql.PostgresqlClient;
 import io.hcp.api.postgresql.PostgresqlClient.Part;
 import io.hcp.api.postgresql.PostgresqlClient.Server;
 import io.hcp.datastore.postgresql.JdbcPostgresqlConnector;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
@@ -64,6 +69,36 @@ class PostgresqlClientIT {
             assertThat(client.look(TENANT)).isEqualTo(new Part(false, false));
             assertThat(client.sizes()).isEmpty();
         }
+    }
+
+    /** The administrator may not terminate an autovacuum worker, which a tenant's writes start at any time. */
+    @Test
+    void remove_autovacuumWorksInTheDatabase_dropsIt() throws Exception {
+        try (PostgresqlClient client = server.administrator()) {
+            client.admit(TENANT);
+            startEndlessAutovacuum();
+
+            client.remove(TENANT);
+
+            assertThat(server.ask("SELECT datname FROM pg_database")).doesNotContain(TENANT);
+            assertThat(server.ask("SELECT rolname FROM pg_roles")).doesNotContain(TENANT);
+        }
+    }
+
+    /** Fills a table on which autovacuum pauses after each page, and waits until a worker processes it. */
+    private static void startEndlessAutovacuum() throws SQLException {
+        try (Connection database = server.process().connect(TENANT);
+                Statement statement = database.createStatement()) {
+            statement.execute("""
+                    CREATE TABLE slow WITH (fillfactor = 10, autovacuum_vacuum_cost_delay = 100, autovacuum_vacuum_cost_limit = 1)
+                    AS SELECT generate_series(1, 100000)""");
+        }
+        server.run("ALTER SYSTEM SET autovacuum_naptime = 1", "SELECT pg_reload_conf()");
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> server.ask("SELECT datname FROM pg_stat_activity"
+                                + " WHERE backend_type = 'autovacuum worker' AND query LIKE '%public.slow%'")
+                        .contains(TENANT));
+        server.run("ALTER SYSTEM RESET autovacuum_naptime", "SELECT pg_reload_conf()");
     }
 
     @Test

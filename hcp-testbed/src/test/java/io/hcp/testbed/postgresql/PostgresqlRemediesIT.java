@@ -94,6 +94,18 @@ class PostgresqlRemediesIT {
     }
 
     @Test
+    void remove_superuserIsConnectedToTheDatabase_worksOnceThatSessionIsTerminated() throws Exception {
+        try (PostgresqlClient client = server.administrator()) {
+            client.admit(TENANT);
+            try (var _ = server.process().connect(TENANT)) {
+                runAsTold(remedy(ErrorKind.BLOCKED, () -> client.remove(TENANT)));
+                client.remove(TENANT);
+            }
+            assertThat(server.ask("SELECT datname FROM pg_database")).doesNotContain(TENANT);
+        }
+    }
+
+    @Test
     void connect_caCertificatesUnreadable_worksWithValidOnes() {
         PostgresqlAddress good = server.as("hcp_administrator");
         PostgresqlAddress bad = new PostgresqlAddress(good.server(), "no PEM", good.certificate(), good.key());

@@ -286,7 +286,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
         exclude(tenantId);
         var _ = on(connection, there -> {
             if (isPart(there, tenantId)) {
-                run(there, "DROP DATABASE " + quoted(tenantId) + " WITH (FORCE)");
+                new DatabaseRemoval(there, login.server(), tenantId).drop();
             }
             new TenantRoles(there, tenantId).dropAll();
             return true;
