@@ -246,4 +246,11 @@ class FoundInterruptionsTest {
         assertThat(run("1,THREE_MEMBERS,DELETE,FAULT:58:0,DELETE:0:3000,KUBECTL_APPLY:12:3000"))
                 .containsSubsequence("KUBECTL_APPLY RETAIN", "remedy: finish the deletion");
     }
+
+    @Test
+    @Tag("remedy")
+    void retain_setAfterAKilledDeletionRemovedAllKeys_isRefused() {
+        assertThat(run("1,THREE_MEMBERS,DELETE,FAULT:16:0,DELETE:0:3000,KUBECTL_APPLY:12:3000"))
+                .contains("remedy: finish the deletion");
+    }
 }

@@ -92,12 +92,12 @@ public record ObjectRemoval(
      */
     String retain(Lease lease, TenantRecord record) {
         TenantSecrets secrets = cache.readSecrets();
-        if (lacksCaSecret(secrets)) {
+        if (lacksCaSecret(secrets) || (secrets.clusterAuthority().isEmpty() && hasLastingClaim())) {
             throw new HcpException(
                     ErrorKind.PKI_DAMAGED,
                     "the data of tenant \"%s\" cannot be retained without Secret %s, which records the retention"
                             .formatted(names.tenant(), names.authority(Authority.CLUSTER)),
-                    "restore the Secret from a backup: without it the tenant cannot be brought back. Or, if its data is not needed, set spec.lifecycle.deletionPolicy to Delete");
+                    "restore the Secret from a backup, with any other missing keys: without them the tenant cannot be brought back. Or, if its data is not needed, set spec.lifecycle.deletionPolicy to Delete");
         }
         String tenantId = secrets.clusterAuthority()
                 .map(secret -> recordRetention(lease, secret, record))
@@ -112,17 +112,38 @@ public record ObjectRemoval(
             RetentionMarker.create(lease, cache, tenantId);
         }
         deleteReplaceable(lease);
+        String outcome = secrets.clusterAuthority()
+                .map(secret -> describeRetained(secret, record, tenantId))
+                .orElseGet(() -> describeWithoutKeys(record, tenantId));
+        cache.releaseTenant(lease);
+        return outcome;
+    }
+
+    /** Whether a PersistentVolumeClaim would outlive the deletion, and so block a new tenant of the same name. */
+    private boolean hasLastingClaim() {
+        return workloads.claims().stream().anyMatch(claim -> !claim.isDeleting());
+    }
+
+    private String describeRetained(ClusterObject caSecret, TenantRecord record, String tenantId) {
         boolean hasData = record.spec().dataStore().name().isPresent()
-                || secrets.clusterAuthority()
-                        .flatMap(TenantResource::retained)
+                || TenantResource.retained(caSecret)
                         .flatMap(earlier -> earlier.spec().dataStore().name())
                         .isPresent()
                 || !workloads.claims().isEmpty();
-        cache.releaseTenant(lease);
         return hasData
                 ? "apply the tenant with tenantId " + tenantId + " to bring it back"
                 : "no volume was left to retain; the tenant's keys are kept under tenantId " + tenantId;
     }
+
+    private static String describeWithoutKeys(TenantRecord record, String tenantId) {
+        return record.spec()
+                .dataStore()
+                .name()
+                .map(store -> "no key was left to retain; any data in datastore %s stays under tenantId %s"
+                        .formatted(store, tenantId))
+                .orElse("no volume and no key was left to retain");
+    }
+
     /**
      * Returns whether the cluster CA's Secret is gone while other CAs or keys exist. Only that Secret records whether a
      * deletion kept the tenant's data on purpose.

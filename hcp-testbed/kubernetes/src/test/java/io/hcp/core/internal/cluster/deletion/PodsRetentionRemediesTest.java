@@ -7,9 +7,14 @@ import io.hcp.api.error.ErrorKind;
 import io.hcp.api.model.DeletionPolicy;
 import io.hcp.core.HostedControlPlanes;
 import io.hcp.core.internal.cluster.form.ClusterObject;
+import io.hcp.core.internal.cluster.form.Kind;
+import io.hcp.core.internal.cluster.pki.TenantSecrets;
 import io.hcp.testbed.cluster.RemediedPods;
 import io.hcp.testbed.fake.InMemoryPods;
 import io.hcp.testbed.fake.UnderWorld;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +37,8 @@ class PodsRetentionRemediesTest extends RemediedPods {
 
     @Test
     void retain_killedDeletionRemovedTheCaAndUserRestoresIt_keepsTheData() {
-        ClusterObject backup = killDeletionAfterTheCa();
+        ClusterObject backup = Objects.requireNonNull(
+                killDeletionOnceGone(object -> object.name().equals("acme-ca")).get(CA));
         setDeletionPolicy("Retain");
 
         assertThat(refused(ErrorKind.PKI_DAMAGED, this::delete)).startsWith("restore the Secret from a backup");
@@ -54,18 +60,79 @@ class PodsRetentionRemediesTest extends RemediedPods {
         assertThat(world.objects()).isEmpty();
     }
 
-    /** Kills a deletion with policy {@code Delete} once it has removed the CA's Secret, and returns that Secret. */
-    private ClusterObject killDeletionAfterTheCa() {
+    @Test
+    void retain_killedDeletionRemovedAllKeysAndUserRestoresThem_keepsTheData() {
+        Map<String, ClusterObject> backup = killDeletionOnceGone(PodsRetentionRemediesTest::isKey);
+        setDeletionPolicy("Retain");
+
+        assertThat(refused(ErrorKind.PKI_DAMAGED, this::delete)).contains("with any other missing keys");
+        backup.values().stream().filter(PodsRetentionRemediesTest::isKey).forEach(this::bringBack);
+
+        assertIsRetainedAndReturns();
+    }
+
+    @Test
+    void retain_userDeletedAllKeysAndSetsPolicyDelete_freesTheName() {
+        create(ACME);
+        destroyKeys();
+
+        assertThat(refused(ErrorKind.PKI_DAMAGED, this::delete))
+                .endsWith("set spec.lifecycle.deletionPolicy to Delete");
+        setDeletionPolicy("Delete");
+        delete();
+
+        assertThat(world.objects()).isEmpty();
+    }
+
+    /** The deletion of a namespace removes both, and must not wait for the user. */
+    @Test
+    void retain_keysAndVolumesAreGone_endsAndClaimsToKeepNothing() {
+        create(ACME);
+        destroyKeys();
+        world.destroy("StatefulSet acme-etcd");
+        world.destroy(CLAIM + 0);
+
+        with(hcp -> {
+            assertThat(hcp.delete("acme")
+                            .await(LIMIT)
+                            .report()
+                            .steps()
+                            .getLast()
+                            .evidence())
+                    .startsWith("no volume and no key was left to retain");
+        });
+
+        assertThat(world.objects()).isEmpty();
+    }
+
+    private void destroyKeys() {
+        world.objects().entrySet().stream()
+                .filter(entry -> isKey(entry.getValue()))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(world::destroy);
+    }
+
+    private static boolean isKey(ClusterObject object) {
+        return object.kind() == Kind.SECRET && TenantSecrets.isIrreplaceable(object);
+    }
+
+    /**
+     * Kills a deletion with policy {@code Delete} once it has removed all matching objects.
+     *
+     * @return the objects from before the deletion, by ID
+     */
+    private Map<String, ClusterObject> killDeletionOnceGone(Predicate<ClusterObject> matches) {
         for (int write = 1; ; write++) {
             world = new UnderWorld();
             create(ACME.withLifecycle(lifecycle -> lifecycle.deletionPolicy(DeletionPolicy.DELETE)));
-            ClusterObject ca = object(CA);
+            Map<String, ClusterObject> before = Map.copyOf(world.objects());
             try (HostedControlPlanes dying = InMemoryPods.on(world.open().crashAt(write, true))) {
                 assertThatThrownBy(() -> dying.delete("acme").await(LIMIT)).isNotNull();
             }
-            if (!world.objects().containsKey(CA)) {
+            if (world.objects().values().stream().noneMatch(matches)) {
                 world.time().advance(UnderWorld.LEASE_LASTS);
-                return ca;
+                return before;
             }
         }
     }
