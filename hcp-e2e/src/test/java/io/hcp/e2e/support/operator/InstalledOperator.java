@@ -27,6 +27,8 @@ public final class InstalledOperator implements AutoCloseable {
             kubectl get pods,hcp --all-namespaces --output=wide
             kubectl -n tenants get tcp -o jsonpath='{range .items[*].status.conditions[*]}{.type}={.status} {.message}{"\\n"}{end}'
             kubectl -n tenants get events --field-selector=type=Warning | tail -n 20
+            kubectl get events --all-namespaces --field-selector=reason=nodeAssigned | tail -n 20
+            kubectl -n metallb-system logs --selector=component=speaker --prefix --tail=-1 | grep -i -E 'suspect|failed' | tail -n 20
             kubectl -n hcp-system logs deployment/hcp-operator --tail=40
             """;
 
