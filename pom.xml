@@ -216,7 +216,7 @@
       <dependency>
         <groupId>io.etcd</groupId>
         <artifactId>jetcd-grpc</artifactId>
-        <version>0.8.7</version>
+        <version>0.8.8</version>
         <exclusions>
           <!-- Only its other stubs need Vert.x; and the Netty of whoever embeds hcp is no business of ours. -->
           <exclusion>
