@@ -166,6 +166,11 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
+    /** Marks a database as invalid, as {@code DROP DATABASE} does before it waits for a checkpoint. */
+    void interruptDrop(String database) throws SQLException {
+        run("UPDATE pg_database SET datconnlimit = -2 WHERE datname = '" + database + "'");
+    }
+
     /** The server's process that serves a connection. */
     private static ProcessHandle backend(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();

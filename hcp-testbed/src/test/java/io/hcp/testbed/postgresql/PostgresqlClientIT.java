@@ -85,6 +85,22 @@ class PostgresqlClientIT {
         }
     }
 
+    /** A deletion reads the tenant's state and its owner before it repeats the removal. */
+    @Test
+    void remove_earlierDropWasInterrupted_canBeRepeated() throws Exception {
+        try (PostgresqlClient client = server.administrator()) {
+            client.admit(TENANT);
+            client.noteOwner(TENANT, "acme");
+            server.interruptDrop(TENANT);
+
+            assertThat(client.look(TENANT)).isEqualTo(new Part(false, false));
+            assertThat(client.owner(TENANT)).isEmpty();
+            client.remove(TENANT);
+
+            assertThat(server.ask("SELECT datname FROM pg_database")).doesNotContain(TENANT);
+        }
+    }
+
     /** Fills a table on which autovacuum pauses after each page, and waits until a worker processes it. */
     private static void startEndlessAutovacuum() throws SQLException {
         try (Connection database = server.process().connect(TENANT);

@@ -18,6 +18,9 @@ import io.hcp.pki.Credential;
 import io.hcp.testbed.Prerequisite;
 import io.hcp.testbed.local.RealStore;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Clock;
 import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -102,6 +105,42 @@ class PostgresqlRemediesIT {
                 client.remove(TENANT);
             }
             assertThat(server.ask("SELECT datname FROM pg_database")).doesNotContain(TENANT);
+        }
+    }
+
+    @Test
+    void remove_databaseHasASubscription_worksOnceItIsDropped() throws Exception {
+        try (PostgresqlClient client = server.administrator()) {
+            client.admit(TENANT);
+            runInTenantDatabase(
+                    "CREATE SUBSCRIPTION copy CONNECTION '' PUBLICATION source WITH (connect = false, slot_name = NONE)");
+
+            assertThat(remedy(ErrorKind.BLOCKED, () -> client.remove(TENANT))).contains("subscriptions");
+            runInTenantDatabase("DROP SUBSCRIPTION copy");
+
+            client.remove(TENANT);
+            assertThat(server.ask("SELECT datname FROM pg_database")).doesNotContain(TENANT);
+        }
+    }
+
+    private static void runInTenantDatabase(String sql) throws SQLException {
+        try (Connection database = server.process().connect(TENANT);
+                Statement statement = database.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    @Test
+    void admit_dropOfTheDatabaseWasInterrupted_worksOnceItIsDropped() throws Exception {
+        try (PostgresqlClient client = server.administrator()) {
+            client.admit(TENANT);
+            server.interruptDrop(TENANT);
+
+            runAsTold(remedy(ErrorKind.BLOCKED, () -> client.admit(TENANT)));
+
+            client.admit(TENANT);
+            assertThat(client.look(TENANT)).isEqualTo(new Part(true, false));
+            client.remove(TENANT);
         }
     }
 

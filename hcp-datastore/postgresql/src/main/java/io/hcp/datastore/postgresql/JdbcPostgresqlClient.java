@@ -136,11 +136,13 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
     }
 
     /**
-     * Returns whether the tenant's database exists and allows connections. A database whose creation was interrupted
-     * does not allow them.
+     * Returns whether the tenant's database exists and allows connections. A database whose creation or removal was
+     * interrupted does not allow them.
      */
     private static boolean isFinished(Connection there, String tenantId) throws SQLException {
-        return isPart(there, tenantId) && is(there, "SELECT datallowconn FROM pg_database WHERE datname = ?", tenantId);
+        String sql =
+                "SELECT datallowconn AND NOT " + DatabaseRemoval.IS_INVALID + " FROM pg_database WHERE datname = ?";
+        return isPart(there, tenantId) && is(there, sql, tenantId);
     }
 
     /**
@@ -193,6 +195,7 @@ final class JdbcPostgresqlClient implements PostgresqlClient {
         String name = quoted(tenantId);
         var _ = on(connection, there -> {
             boolean isThere = isPart(there, tenantId);
+            new DatabaseRemoval(there, login.server(), tenantId).requireNotBegun();
             TenantRoles roles = new TenantRoles(there, tenantId);
             if (password.isEmpty()
                     && isThere
