@@ -15,7 +15,6 @@ import io.hcp.core.internal.cluster.plan.TenantContent;
 import io.hcp.core.internal.cluster.record.DataLocation;
 import io.hcp.core.internal.cluster.record.Served;
 import io.hcp.core.internal.cluster.record.TenantResource;
-import io.hcp.core.internal.cluster.render.ObjectMetadata;
 import io.hcp.core.internal.cluster.state.StoredTenant;
 import io.hcp.core.internal.cluster.state.TenantResourceClient;
 import io.hcp.core.internal.cluster.step.ClusterPlanBuilder;
@@ -232,8 +231,8 @@ public record DeletionPlanner(
                     ErrorKind.BLOCKED,
                     "cannot determine whether the remaining objects of tenant \"%1$s\" were retained: Secret %1$s-ca, which records that, is missing"
                             .formatted(name),
-                    "restore the Secret from a backup. Or, if the data is not needed: kubectl delete pvc,secret -l %s=%s"
-                            .formatted(ObjectMetadata.TENANT_LABEL, name));
+                    "restore the Secret from a backup. Or, if the data is not needed: "
+                            + ObjectRemoval.manualRemoval(name));
         }
         if (stored.secrets().secrets().isEmpty() && stored.claims().isEmpty()) {
             resource.require();

@@ -97,7 +97,10 @@ public record ObjectRemoval(
                     ErrorKind.PKI_DAMAGED,
                     "the data of tenant \"%s\" cannot be retained without Secret %s, which records the retention"
                             .formatted(names.tenant(), names.authority(Authority.CLUSTER)),
-                    "restore the Secret from a backup, with any other missing keys: without them the tenant cannot be brought back. Or, if its data is not needed, set spec.lifecycle.deletionPolicy to Delete");
+                    "restore the Secret from a backup, with any other missing keys: without them the tenant cannot be brought back. Or, if its data is not needed"
+                            + (resource.read().isPresent()
+                                    ? ", set spec.lifecycle.deletionPolicy to Delete"
+                                    : ": " + manualRemoval(names.tenant())));
         }
         String tenantId = secrets.clusterAuthority()
                 .map(secret -> recordRetention(lease, secret, record))
@@ -117,6 +120,11 @@ public record ObjectRemoval(
                 .orElseGet(() -> describeWithoutKeys(record, tenantId));
         cache.releaseTenant(lease);
         return outcome;
+    }
+
+    /** Returns the command that deletes the volumes and keys of a tenant whose custom resource is gone. */
+    static String manualRemoval(String tenant) {
+        return "kubectl delete pvc,secret -l " + ObjectMetadata.TENANT_LABEL + "=" + tenant;
     }
 
     /** Whether a PersistentVolumeClaim would outlive the deletion, and so block a new tenant of the same name. */

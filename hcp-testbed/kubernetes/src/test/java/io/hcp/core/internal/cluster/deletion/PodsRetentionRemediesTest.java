@@ -84,6 +84,23 @@ class PodsRetentionRemediesTest extends RemediedPods {
         assertThat(world.objects()).isEmpty();
     }
 
+    /** The new tenant is blocked and has no finalizer, so its custom resource is gone when the deletion fails. */
+    @Test
+    void retain_newTenantFindsVolumesWithoutKeys_remedyNamesTheVolumes() {
+        create(ACME);
+        delete();
+        destroyKeys();
+        world.applyAsOther(described(ACME));
+
+        assertThat(refused(ErrorKind.PKI_DAMAGED, this::delete))
+                .endsWith("kubectl delete pvc,secret -l hcp.io/tenant=acme");
+        assertThat(world.objects()).doesNotContainKey(OWN);
+        destroy(object -> object.kind() == Kind.VOLUME_CLAIM || object.kind() == Kind.SECRET);
+
+        create(ACME);
+        assertIsWhole();
+    }
+
     /** The deletion of a namespace removes both, and must not wait for the user. */
     @Test
     void retain_keysAndVolumesAreGone_endsAndClaimsToKeepNothing() {
@@ -106,8 +123,12 @@ class PodsRetentionRemediesTest extends RemediedPods {
     }
 
     private void destroyKeys() {
+        destroy(PodsRetentionRemediesTest::isKey);
+    }
+
+    private void destroy(Predicate<ClusterObject> matches) {
         world.objects().entrySet().stream()
-                .filter(entry -> isKey(entry.getValue()))
+                .filter(entry -> matches.test(entry.getValue()))
                 .map(Map.Entry::getKey)
                 .toList()
                 .forEach(world::destroy);
