@@ -76,13 +76,13 @@ final class Volumes implements AutoCloseable {
 
     /**
      * Replaces a volume's directory with an empty one. A container can outlive its pod object and keep writing through
-     * its bind mount, so the old directory is moved away first. If it cannot be deleted yet, it goes with the cluster.
+     * its bind mount, so the old directory is moved away first. If it cannot be deleted yet, it is deleted with the cluster.
      */
     private static void empty(PersistentVolume volume) {
         String node = Objects.requireNonNull(volume.getMetadata().getLabels().get(LABEL));
-        Shell.script(
-                "old=$(mktemp -d %1$s.XXXXXX) && mv -T %1$s $old && install -d -m 0777 %1$s && { rm -rf $old || true; }"
-                        .formatted(directory(node, volume.getMetadata().getName())));
+        Shell.script("""
+                install -d %1$s && old=$(mktemp -d %1$s.XXXXXX) && mv -T %1$s $old &&
+                install -d -m 0777 %1$s && { rm -rf $old || true; }""".formatted(directory(node, volume.getMetadata().getName())));
     }
 
     @Override
