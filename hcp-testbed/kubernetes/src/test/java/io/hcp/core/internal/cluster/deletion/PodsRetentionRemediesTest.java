@@ -95,7 +95,8 @@ class PodsRetentionRemediesTest extends RemediedPods {
         assertThat(refused(ErrorKind.PKI_DAMAGED, this::delete))
                 .endsWith("kubectl delete pvc,secret -l hcp.io/tenant=acme");
         assertThat(world.objects()).doesNotContainKey(OWN);
-        destroy(object -> object.kind() == Kind.VOLUME_CLAIM || object.kind() == Kind.SECRET);
+        destroy(object ->
+                object.kind().equals(Kind.VOLUME_CLAIM) || object.kind().equals(Kind.SECRET));
 
         create(ACME);
         assertIsWhole();
@@ -135,7 +136,7 @@ class PodsRetentionRemediesTest extends RemediedPods {
     }
 
     private static boolean isKey(ClusterObject object) {
-        return object.kind() == Kind.SECRET && TenantSecrets.isIrreplaceable(object);
+        return object.kind().equals(Kind.SECRET) && TenantSecrets.isIrreplaceable(object);
     }
 
     /**
