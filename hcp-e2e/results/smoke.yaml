@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "447a746e"
-inputs: "a1ac0753e638a961"
-date: "2027-01-09"
-hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 386
+commit: "98c0fe78"
+inputs: "5df42ac62238433b"
+date: "2027-01-10"
+hardware: "2 cores (Intel Xeon Processor), 24 GiB"
+seconds: 842
 figures:
-- "during the rollout, 0 of 621 requests failed on new connections and 0 of 621 on\
-  \ long-lived ones (2 declined and sent again)"
-- "all 64 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 522 requests failed on new connections and 0 of 522 on\
+  \ long-lived ones (1 declined and sent again)"
+- "all 54 acknowledged writes were stored and reached all watches"
 problems: []
