@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "faced212"
-inputs: "8d3326a461167a3f"
-date: "2027-01-08"
-hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 146
+commit: "0754a6f0"
+inputs: "3cce9b05fb528928"
+date: "2027-01-10"
+hardware: "2 cores (Intel Xeon Processor), 24 GiB"
+seconds: 174
 figures:
 - "finishing and rolling back a rotation were both checked after a kill at each of\
   \ 136 writes"
