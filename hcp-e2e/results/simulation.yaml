@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "652d68b7"
-inputs: "77f54e65cfc01680"
-date: "2027-01-09"
-hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 3604
+commit: "62b5c0e2"
+inputs: "d4754af3e2d25bbf"
+date: "2027-01-10"
+hardware: "2 cores (Intel Xeon Processor), 24 GiB"
+seconds: 3601
 figures:
-- "4544 random histories ran in 60 minutes, and violated 0 invariants"
+- "4057 random histories ran in 60 minutes, and violated 0 invariants"
 problems: []
