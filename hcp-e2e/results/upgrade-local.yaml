@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "9a2aebb8"
-inputs: "2461dd17fbef2f93"
-date: "2027-01-08"
-hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 18
+commit: "4119a60b"
+inputs: "af388e80c7271640"
+date: "2027-01-10"
+hardware: "2 cores (Intel Xeon Processor), 24 GiB"
+seconds: 135
 figures:
 - "the upgrade and the downgrade of the library restarted none of the tenant's 4 processes"
 problems: []
