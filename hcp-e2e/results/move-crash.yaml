@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "d9124e1a"
-inputs: "53a23abed0f90077"
-date: "2027-01-09"
+commit: "944ba0aa"
+inputs: "d0b14ce94eb5a790"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 341
+seconds: 314
 figures:
-- "after 8 kills the move finished, with all 983 acknowledged writes"
+- "after 8 kills the move finished, with all 885 acknowledged writes"
 problems: []
