@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "18576533"
-inputs: "a57846cc268fbf5b"
-date: "2027-01-08"
+commit: "4b41d7a5"
+inputs: "292304a58d45adab"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 226
+seconds: 1003
 figures:
-- "all commands worked; a kubeconfig was rejected 3 s after it was revoked; the operator's\
-  \ 743 requests used 95 of its 135 RBAC permissions, and needed no others"
+- "all commands worked; a kubeconfig was rejected 9 s after it was revoked; the operator's\
+  \ 919 requests used 95 of its 135 RBAC permissions, and needed no others"
 problems: []
