@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "c479568b"
-inputs: "b76d50449ae756d6"
-date: "2027-01-08"
+commit: "b5d4d8ce"
+inputs: "bc2720f14a94325d"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 50
+seconds: 101
 figures:
-- "admitting tenant number 60 took 11 etcd requests, the same as number 5, and 0.74\
-  \ times as long; the p99 latency of a tenant's updates was 29 ms alone, and 47 ms\
-  \ while another tenant made 52845 writes"
+- "admitting tenant number 60 took 11 etcd requests, the same as number 5, and 0.70\
+  \ times as long; the p99 latency of a tenant's updates was 63 ms alone, and 98 ms\
+  \ while another tenant made 59721 writes"
 problems: []
