@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "f010ef71"
-inputs: "67df486f27d06f40"
-date: "2027-01-08"
+commit: "d89aef85"
+inputs: "c25b4eabfbedecd4"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 100
+seconds: 114
 figures:
-- "deleting a tenant took 0.90 times as long as killing its pods"
+- "deleting a tenant took 1.14 times as long as killing its pods"
 problems: []
