@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "d5ea3ff8"
-inputs: "51a4d65909cd0784"
-date: "2027-01-08"
+commit: "8d0f1ee7"
+inputs: "da6c649b9c8a0b73"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 47
+seconds: 58
 figures:
 - "the API server ran on the chosen node and read a file from an init container; a\
   \ node joined with `maxPods` 77; the plan showed no drift; removing the additions\
