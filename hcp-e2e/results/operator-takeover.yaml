@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "0f8331b8"
-inputs: "7160eee9f0c2b9f4"
-date: "2027-01-08"
+commit: "7da82266"
+inputs: "9e138adbcfc99df2"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 338
+seconds: 780
 figures:
 - "none of the 6 pods of 2 tenants restarted; the operator wrote 28 objects inside\
   \ the tenants, all listed in the plan, and in the under cluster, apart from status,\
