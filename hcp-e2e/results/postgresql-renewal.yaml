@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "660ad0ec"
-inputs: "d5cf252c8fd8f0de"
-date: "2027-01-09"
+commit: "eeb7f4d3"
+inputs: "14293a01130834f2"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 405
+seconds: 376
 figures:
-- "during 3 renewals on 3 replicas, 0 of 6060 requests failed on new connections and\
-  \ 0 of 3030 on long-lived ones"
+- "during 3 renewals on 3 replicas, 0 of 5703 requests failed on new connections and\
+  \ 0 of 2852 on long-lived ones"
 problems: []
