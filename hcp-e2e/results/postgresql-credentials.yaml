@@ -1,25 +1,24 @@
 ---
-outcome: "PASSED"
-commit: "3a14969a"
-inputs: "d1618945eda52f39"
-date: "2027-01-06"
+outcome: "FAILED"
+commit: "29bed093"
+inputs: "4d2d3eabf05e1e05"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 988
+seconds: 1338
 figures:
-- "standalone PostgreSQL 15: during the credential changes, 0 of 3953 requests failed\
-  \ on new connections and 0 of 791 on long-lived ones (3 declined and sent again);\
-  \ during the failover, 25 of 1023 requests failed on new connections and 5 of 205\
-  \ on long-lived ones, and clients waited at most 0 s"
-- "standalone PostgreSQL 18: during the credential changes, 0 of 3526 requests failed\
-  \ on new connections and 0 of 706 on long-lived ones (1 declined and sent again);\
-  \ during the failover, 21 of 1019 requests failed on new connections and 4 of 203\
-  \ on long-lived ones, and clients waited at most 0 s"
-- "CloudNativePG with PostgreSQL 15: during the credential changes, 0 of 3674 requests\
-  \ failed on new connections and 0 of 735 on long-lived ones (2 declined and sent\
-  \ again); during the failover, 760 of 1978 requests failed on new connections and\
-  \ 120 of 396 on long-lived ones, and clients waited at most 20 s"
-- "CloudNativePG with PostgreSQL 18: during the credential changes, 0 of 3677 requests\
-  \ failed on new connections and 0 of 736 on long-lived ones (3 declined and sent\
-  \ again); during the failover, 772 of 1965 requests failed on new connections and\
-  \ 120 of 393 on long-lived ones, and clients waited at most 20 s"
-problems: []
+- "standalone PostgreSQL 15: during the credential changes, 0 of 5119 requests failed\
+  \ on new connections and 0 of 1022 on long-lived ones (2 declined and sent again);\
+  \ during the failover, 75 of 1095 requests failed on new connections and 17 of 221\
+  \ on long-lived ones, and clients waited at most 3 s"
+- "standalone PostgreSQL 18: during the credential changes, 0 of 5437 requests failed\
+  \ on new connections and 0 of 1088 on long-lived ones (1 declined and sent again);\
+  \ during the failover, 44 of 1047 requests failed on new connections and 9 of 209\
+  \ on long-lived ones, and clients waited at most 1 s"
+- "CloudNativePG with PostgreSQL 18: during the credential changes, 0 of 3968 requests\
+  \ failed on new connections and 0 of 794 on long-lived ones (3 declined and sent\
+  \ again); during the failover, 913 of 2086 requests failed on new connections and\
+  \ 136 of 417 on long-lived ones, and clients waited at most 23 s"
+problems:
+- "Failed: `[1] major=15`: Expecting empty but was: [\"NEW connection, second 21.8:\
+  \ java.util.concurrent.TimeoutException\", \"NEW connection, second 52.8: java.io.IOException:\
+  \ status 500: {\"kind\":\"Status\",\"apiVersion\":\"v1\",\"metad..."
