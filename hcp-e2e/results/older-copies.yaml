@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "d9124e1a"
-inputs: "67332c1b6ca9cbc1"
-date: "2027-01-09"
+commit: "0b17bf3d"
+inputs: "6a9951bd832838f8"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 673
+seconds: 272
 figures:
 - "only the data knew of the revocation and the upgrade; no API server started until\
   \ the spec had the newer version; then all Secrets were readable, and the revoked\
