@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "229c3342"
-inputs: "8f9cf9f31aebd24f"
-date: "2027-01-09"
+commit: "16a3b869"
+inputs: "f8a1b70dc9b683fc"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 153
+seconds: 205
 figures:
 - "2 nodes joined the tenant at https://acme.lb.example.com:6443, and `exec` worked;\
-  \ the nodes' API proxies reconnected 3.5 s after the host name moved to a new address"
+  \ the nodes' API proxies reconnected 2.2 s after the host name moved to a new address"
 problems: []

@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "c6960dfa"
-inputs: "8f928f94bacbfd5a"
-date: "2027-01-09"
+commit: "16a3b869"
+inputs: "f6e9162f88397f62"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 115
+seconds: 89
 figures:
-- "all 94 host resources of the cluster were removed 1.2 s after SIGKILL"
+- "all 94 host resources of the cluster were removed 1.0 s after SIGKILL"
 - "when the cleanup process was killed too, the next start removed the leftovers"
 problems: []
