@@ -1,16 +1,16 @@
 ---
 outcome: "PASSED"
-commit: "409b84af"
-inputs: "428c5868ac48a47f"
-date: "2027-01-09"
+commit: "0e7175e4"
+inputs: "9081f8a3200f22ea"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 378
+seconds: 411
 figures:
-- "during a rotation, an upgrade and the rollback of a bad release, 0 of 1224 requests\
-  \ failed on new connections and 0 of 2448 on long-lived ones (3 declined and sent\
+- "during a rotation, an upgrade and the rollback of a bad release, 0 of 1258 requests\
+  \ failed on new connections and 0 of 2515 on long-lived ones (2 declined and sent\
   \ again)"
 - "the older copies blocked the tenant until its spec had the version of its data;\
-  \ meanwhile 0 of 257 requests failed on new connections and 0 of 513 on long-lived\
+  \ meanwhile 0 of 363 requests failed on new connections and 0 of 726 on long-lived\
   \ ones"
-- "all 224 acknowledged Secrets were readable, and the first kubeconfig was rejected"
+- "all 245 acknowledged Secrets were readable, and the first kubeconfig was rejected"
 problems: []
