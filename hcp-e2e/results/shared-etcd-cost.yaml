@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "3201df42"
-inputs: "7dd4cedc23a9960c"
-date: "2027-01-09"
+commit: "78f8cb53"
+inputs: "dfdd4df82150e52b"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 269
+seconds: 237
 figures:
-- "per idle tenant, a shared etcd used 5.1 mCPU and 19.2 MiB, and a dedicated etcd\
-  \ 14.8 mCPU and 49.5 MiB"
+- "per idle tenant, a shared etcd used 3.8 mCPU and 19.3 MiB, and a dedicated etcd\
+  \ 12.6 mCPU and 49.6 MiB"
 problems: []
