@@ -1,12 +1,12 @@
 ---
 outcome: "PASSED"
-commit: "98c0fe78"
+commit: "56d537b1"
 inputs: "5df42ac62238433b"
 date: "2027-01-10"
-hardware: "2 cores (Intel Xeon Processor), 24 GiB"
-seconds: 842
+hardware: "2 cores (AMD EPYC), 24 GiB"
+seconds: 751
 figures:
-- "during the rollout, 0 of 522 requests failed on new connections and 0 of 522 on\
-  \ long-lived ones (1 declined and sent again)"
-- "all 54 acknowledged writes were stored and reached all watches"
+- "during the rollout, 0 of 461 requests failed on new connections and 0 of 461 on\
+  \ long-lived ones (3 declined and sent again)"
+- "all 48 acknowledged writes were stored and reached all watches"
 problems: []
