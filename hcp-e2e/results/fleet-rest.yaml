@@ -1,13 +1,13 @@
 ---
 outcome: "MISSED_GOAL"
-commit: "8c2bddb9"
-inputs: "937e49c7a62a0a42"
-date: "2027-01-08"
+commit: "0197f1cd"
+inputs: "7a5b32a1cc59dbc6"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 482
+seconds: 505
 figures:
 - "1000 idle tenants caused 0.43 requests/s to the under cluster in total, and used\
-  \ 0.173 MiB of heap each"
+  \ 0.172 MiB of heap each"
 - "each of 3 real tenants received at most 24 requests per probe, and one probe every\
   \ 10 to 15 min"
 problems:
