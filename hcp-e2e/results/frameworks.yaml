@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "edbb3a8f"
-inputs: "00fe9dba72ec22b7"
-date: "2027-01-09"
+commit: "026f1fd1"
+inputs: "e8f39bca242abc37"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 407
+seconds: 317
 figures:
-- "a tenant was ready after 11 s (Maven), 9 s (Gradle), 11 s (Quarkus, killed and\
-  \ restarted during the creation)"
+- "a tenant was ready after 9 s (Maven), 7 s (Gradle), 9 s (Quarkus, killed and restarted\
+  \ during the creation)"
 problems: []
