@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "8e7a040f"
-inputs: "c46249d3ba741c98"
-date: "2027-01-09"
+commit: "43df2f84"
+inputs: "9e830399b11f087e"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 542
+seconds: 395
 figures:
 - "12 example programs and documentation snippets ran unchanged"
 problems: []
