@@ -1,10 +1,10 @@
 ---
 outcome: "PASSED"
-commit: "4d8e3070"
-inputs: "29d7607c4d1667c0"
-date: "2027-01-09"
+commit: "74c1737e"
+inputs: "d36da14ac2b4a387"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 649
+seconds: 623
 figures:
 - "a rotation was rolled back at stage Requested, and after SIGKILL at Distributing,\
   \ Distributed, Issuing and Issued; the original kubeconfig still worked"
