@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "5666a49f"
-inputs: "49ecfab48a52db09"
-date: "2027-01-05"
+commit: "153d2f05"
+inputs: "0a86731ffc652a0b"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 705
+seconds: 851
 figures:
-- "after 200000 updates and after twice as many, a dedicated etcd held 263 and 263\
-  \ MiB, and a shared etcd 263 and 263 MiB"
+- "after 200000 updates and after twice as many, a dedicated etcd held 263 and 264\
+  \ MiB, and a shared etcd 263 and 264 MiB"
 problems: []
