@@ -1,13 +1,13 @@
 ---
 outcome: "PASSED"
-commit: "eb21a099"
-inputs: "1988c0dd1a2ff7b8"
-date: "2027-01-08"
+commit: "496757f4"
+inputs: "2abf4089c082faf2"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 1058
+seconds: 1247
 figures:
-- "on real faults fired TenantDown after 209 s, TenantEtcdMemberDown after 330 s,\
-  \ DataStoreDown after 332 s"
+- "on real faults fired TenantDown after 207 s, TenantEtcdMemberDown after 341 s,\
+  \ DataStoreDown after 343 s"
 - "all 49 queries of the dashboards returned data"
 - "the PodMonitor scraped all 9 components of a tenant through the operator"
 - "TenantSnapshotOverdue fired too, and the alerts of the tenants ended after the\
