@@ -1,11 +1,11 @@
 ---
 outcome: "PASSED"
-commit: "5f2d45fa"
-inputs: "bb7a81f6550bb987"
-date: "2027-01-06"
+commit: "ca763023"
+inputs: "5e52d1b2406f055b"
+date: "2027-01-10"
 hardware: "2 cores (AMD EPYC), 24 GiB"
-seconds: 754
+seconds: 1011
 figures:
 - "after 100,000 updates of one key the database held 150 MiB, and after twice as\
-  \ many 168 MiB"
+  \ many 161 MiB"
 problems: []
